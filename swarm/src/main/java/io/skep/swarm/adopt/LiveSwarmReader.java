@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.cluster.SwarmImporter;
@@ -11,15 +12,17 @@ import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.legacy.LegacyImporter;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.network.NetworkImporter;
+import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.node.NodeImporter;
-import io.skep.swarm.secret.ContentImporter;
 import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.secret.SwarmContent;
 import io.skep.swarm.service.ServiceImporter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -127,11 +130,11 @@ public final class LiveSwarmReader {
     private List<AdoptedResource> readObjects(EngineReader engine) throws RemoteException, InterruptedException {
         List<AdoptedResource> objects = new ArrayList<>();
         Map<String, String> networks = new HashMap<>();
-        for (ObjectNode network : engine.list(ApiPath.to("/networks"))) {
-            networks.put(network.path("Id").asString(""), network.path("Name").asString(""));
-        }
-        for (ObjectNode network : NetworkImporter.list(engine)) {
-            if (checkAdoptable("network", network.path("Name").asString(""), network.path("Labels"))) {
+        SwarmNetwork.list(engine).forEach(network -> networks.put(network.id(), network.name()));
+        for (SwarmNetwork network : SwarmNetwork.list(engine)) {
+            if (network.isSwarmScoped()
+                    && !network.isIngress()
+                    && checkAdoptable(Kinds.NETWORK, network.name(), network.labels())) {
                 objects.add(NetworkImporter.toResource(
                         network, membership.orElseThrow().cluster().json()));
             }
@@ -141,9 +144,8 @@ public final class LiveSwarmReader {
             contents.put(kind, readContents(engine, kind, objects));
         }
         ServiceImporter services = new ServiceImporter(networks, contents);
-        for (ObjectNode service : ServiceImporter.listServices(engine)) {
-            JsonNode spec = service.path("Spec");
-            if (checkAdoptable("service", spec.path("Name").asString(""), spec.path("Labels"))) {
+        for (SwarmService service : SwarmService.list(engine)) {
+            if (checkAdoptable(Kinds.SERVICE, service.name(), service.labels())) {
                 objects.add(services.convert(service));
             }
         }
@@ -153,13 +155,11 @@ public final class LiveSwarmReader {
     private Map<String, Entries> readContents(EngineReader engine, ContentKind kind, List<AdoptedResource> objects)
             throws RemoteException, InterruptedException {
         Map<String, Entries> outputsByName = new TreeMap<>();
-        for (ObjectNode object : ContentImporter.list(engine, kind)) {
-            JsonNode spec = object.path("Spec");
-            String name = spec.path("Name").asString("");
-            String blockName = uniqueBlockName(name, outputsByName);
-            outputsByName.put(blockName, ContentImporter.outputs(object));
-            if (checkAdoptable(kind.keyword(), blockName, spec.path("Labels"))) {
-                objects.add(ContentImporter.toResource(object, kind, blockName));
+        for (SwarmContent content : SwarmContent.list(engine, kind)) {
+            String blockName = uniqueBlockName(content.name(), outputsByName);
+            outputsByName.put(blockName, content.outputs());
+            if (checkAdoptable(kind.keyword(), blockName, content.labels())) {
+                objects.add(content.toResource(kind, blockName));
             }
         }
         return outputsByName;

@@ -2,7 +2,6 @@ package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.DockerBuild;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.document.ErrorText;
@@ -42,7 +41,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
                 keepLatestStages(image, build);
             } else if (spec.builder().host().isPresent()) {
                 // The local cache is the user's.
-                pruneTo(Values.longOf(spec.values(), ImageSchema.CACHE_LIMIT).orElse(DEFAULT_LIMIT));
+                pruneTo(spec.cacheLimit().orElse(DEFAULT_LIMIT));
             }
         } catch (RemoteException e) {
             context.progress("warning: what earlier builds left stays until the next one: " + ErrorText.of(e));

@@ -39,13 +39,13 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
 
     @Override
     public Address target() {
-        return new ImageSpec(spec).buildHost().orElse(address);
+        return ImageSpec.of(spec).buildHost().orElse(address);
     }
 
     @Override
     public String title() {
         return "Build image " + address.dashedName()
-                + new ImageSpec(spec)
+                + ImageSpec.of(spec)
                         .buildHost()
                         .map(host -> " on " + host.label())
                         .orElse("");
@@ -67,8 +67,8 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
 
     private Entries build(ApplyContext context) throws IOException, RemoteException, InterruptedException {
         Entries revealed = context.resolve(spec);
-        Value args = context.resolveDeferred(spec).get(ImageSchema.ARGS);
-        ImageSpec image = new ImageSpec(
+        Value args = ImageSpec.of(context.resolveDeferred(spec)).rawArgs();
+        ImageSpec image = ImageSpec.of(
                 OpaqueValues.containsSecret(args)
                         ? revealed.with(
                                 ImageSchema.ARGS,
@@ -76,8 +76,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                         : revealed);
         BuildContext files = image.files(context.directory());
         String digest = ImageSpec.shortDigest(files);
-        if (!List.of(digest, ImageSpec.withBuildKit(digest))
-                .contains(image.text(ImageSchema.CONTEXT_DIGEST).orElse(""))) {
+        if (!List.of(digest, ImageSpec.withBuildKit(digest)).contains(image.contextDigest())) {
             throw new UserError(
                     "the files in " + files.root() + " changed after the plan was created",
                     NextStep.manual(
@@ -90,11 +89,10 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                         revision,
                         new SecretDigest(context.ownership().lineage()))
                 .orElseThrow();
-        ImageOutputs before = new ImageOutputs(prior);
+        ImageOutputs before = ImageOutputs.of(prior);
         Optional<ImageName> previous =
                 before.name().filter(last -> !last.equals(name)).or(before::previous);
-        Platform requested =
-                image.text(ImageSchema.PLATFORM).map(Platform::parse).orElse(SIMULATED_PLATFORM);
+        Platform requested = image.platform().map(Platform::parse).orElse(SIMULATED_PLATFORM);
         Entries outputs = Entries.NONE
                 .with(ImageOutputs.NAME, Values.text(name.text()))
                 .with(
@@ -105,7 +103,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 .with(ImageOutputs.REVISION, Values.number(revision))
                 .with(ImageSchema.CONTEXT_DIGEST, revealed.get(ImageSchema.CONTEXT_DIGEST))
                 .with(ImageSchema.PLATFORM, Values.text(requested.toString()));
-        ImageOutputs built = new ImageOutputs(outputs);
+        ImageOutputs built = ImageOutputs.of(outputs);
 
         ImageSearch search = ImageSearch.run(context, name, built);
         if (search.source().isEmpty()) {
@@ -141,10 +139,9 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 engine.load(out -> Files.copy(archive.file(), out));
             }
         }
-        Collection<String> args =
-                Values.textMapOf(image.values(), ImageSchema.ARGS).values();
+        Collection<String> args = image.args().values();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
-            ImageOutputs other = new ImageOutputs(outputs);
+            ImageOutputs other = ImageOutputs.of(outputs);
             Optional<ImageName> base = other.name().filter(name -> args.contains(name.text()));
             if (base.isPresent()
                     && new EngineImages(engine).platformOf(base.get()).isEmpty()) {
@@ -155,25 +152,19 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
 
     private DockerBuild command(ImageSpec image, Value args, ImageName name, BuildContext files) throws IOException {
         List<String> flags = new ArrayList<>();
-        image.text(ImageSchema.TARGET).ifPresent(target -> flags.add("--target=" + target));
-        image.text(ImageSchema.PLATFORM).ifPresent(platform -> flags.add("--platform=" + platform));
-        if (revision > new ImageOutputs(prior).revision()) {
+        image.target().ifPresent(target -> flags.add("--target=" + target));
+        image.platform().ifPresent(platform -> flags.add("--platform=" + platform));
+        if (revision > ImageOutputs.of(prior).revision()) {
             flags.add("--no-cache");
         }
         Map<String, String> secretArgs = new TreeMap<>();
-        Values.textMapOf(image.values(), ImageSchema.ARGS).forEach((key, value) -> {
+        image.args().forEach((key, value) -> {
             if (ImageSpec.isSensitive(args, key)) {
                 secretArgs.put(key, value);
             } else {
                 flags.add("--build-arg=" + key + "=" + value);
             }
         });
-        return new DockerBuild(
-                name,
-                files,
-                flags,
-                secretArgs,
-                Values.textMapOf(image.values(), ImageSchema.SECRETS),
-                image.buildKitFeature(files));
+        return new DockerBuild(name, files, flags, secretArgs, image.secrets(), image.buildKitFeature(files));
     }
 }

@@ -24,7 +24,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
             if (!(node.step() instanceof BuildImage build)) {
                 continue;
             }
-            Optional<Address> buildHost = new ImageSpec(build.spec()).buildHost();
+            Optional<Address> buildHost = ImageSpec.of(build.spec()).buildHost();
             buildHost
                     .flatMap(host -> checkBuildHost(build.address(), host, context))
                     .ifPresent(errors::add);
@@ -37,7 +37,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
                                 .filter(other -> other.step().isDisruptive())
                                 .toList(),
                         node);
-            } else if (context.desiredAddresses("node").stream()
+            } else if (context.desiredAddresses(Kinds.NODE).stream()
                     .anyMatch(other ->
                             !other.equals(replaced.get().node()) && context.change(other) instanceof Change.Replace)) {
                 errors.add(Diagnostic.error(
@@ -59,11 +59,11 @@ public final class BuildsBeforeDisruptions implements OrderRule {
     }
 
     private static Optional<Diagnostic> checkBuildHost(Address image, Address host, PlanContext context) {
-        if (context.desiredAddresses("engine").contains(host.engine())) {
+        if (context.desiredAddresses(Kinds.ENGINE).contains(host.engine())) {
             return Optional.empty();
         }
         String problem =
-                context.desiredAddresses("host").contains(host) ? "has no engine block" : "is not in the topology";
+                context.desiredAddresses(Kinds.HOST).contains(host) ? "has no engine block" : "is not in the topology";
         return Optional.of(Diagnostic.error(
                         "Invalid build host",
                         context.describe(image) + " is built on " + host + ", which " + problem + ".")

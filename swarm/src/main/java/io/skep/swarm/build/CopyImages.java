@@ -6,7 +6,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.ImageSource;
 import io.skep.swarm.engineapi.EngineApi;
@@ -41,12 +40,12 @@ record CopyImages(Address address, Entries spec) implements Step {
         EngineApi engine = HostEngines.api(context, address);
         Platform actual = NodeImagesType.platformOf(context, address);
         List<ImageName> present = new EngineImages(engine).built();
-        for (String key :
-                Values.entriesOf(spec, NodeImagesType.IMAGES).entries().keySet()) {
-            ImageOutputs image = new ImageOutputs(context.outputs(Address.parse(key)));
+        NodeImagesType.NodeImages desired = NodeImagesType.NodeImages.of(spec);
+        for (String key : desired.images().entries().keySet()) {
+            ImageOutputs image = ImageOutputs.of(context.outputs(Address.parse(key)));
             ImageName current = image.name()
                     .orElseThrow(() -> new UserError(key + " has not been built. Run `skep apply` without -exclude"));
-            if (NodeImagesType.isKeptOff(spec, key, actual)) {
+            if (desired.isKeptOff(key, actual)) {
                 continue;
             } else if (!actual.canRun(image.platform())) {
                 throw new UserError(NodeImagesType.mismatch(key, image.platform(), address, actual) + ". "

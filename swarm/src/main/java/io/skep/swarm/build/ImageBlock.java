@@ -10,6 +10,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ClusterBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedSet;
@@ -50,18 +51,17 @@ public final class ImageBlock implements BlockType {
                 error(block, key, "Value not known until apply", "skep needs \"" + key + "\" when it plans.");
             }
         }
-        if (Values.textOf(body, ImageSchema.CONTEXT)
-                .filter(ImageBlock::isRemote)
-                .isPresent()) {
+        ImageSpec spec = ImageSpec.of(body);
+        if (isRemote(spec.context())) {
             error(
                     block,
                     ImageSchema.CONTEXT,
                     "Remote build context",
                     "the context must be a local directory. Clone or download it first.");
         }
-        Value args = body.get(ImageSchema.ARGS);
-        for (String name : Values.entriesOf(body, ImageSchema.ARGS).entries().keySet()) {
-            if (ImageSpec.isSensitive(args, name) && !name.matches("[A-Za-z_]\\w*")) {
+
+        for (String name : ImageSpec.keys(spec.rawArgs())) {
+            if (ImageSpec.isSensitive(spec.rawArgs(), name) && !name.matches("[A-Za-z_]\\w*")) {
                 error(
                         block,
                         ImageSchema.ARGS,
@@ -69,16 +69,16 @@ public final class ImageBlock implements BlockType {
                         "a sensitive argument is passed in the environment, so its name may have only letters, digits and underscores.");
             }
         }
-        validateSecrets(block);
+        validateSecrets(block, spec.rawSecrets());
         SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        new ImageSpec(body).buildHost().ifPresent(host -> dependencies.add(host.engine()));
+        spec.buildHost().ifPresent(host -> dependencies.add(host.engine()));
         return List.of(
                 new Resource(block.address(), body, dependencies, block.range().toString()));
     }
 
-    private static void validateSecrets(EvaluatedBlock block) {
-        for (String id : new ImageSpec(block.body()).keys(ImageSchema.SECRETS)) {
-            Value value = OpaqueValues.entry(block.body().get(ImageSchema.SECRETS), id);
+    private static void validateSecrets(EvaluatedBlock block, Value secrets) {
+        for (String id : ImageSpec.keys(secrets)) {
+            Value value = OpaqueValues.entry(secrets, id);
             if (!id.matches("[\\w.-]+")) {
                 secretError(block, "an ID may have only letters, digits, dots, hyphens and underscores.");
             } else if (value instanceof Value.Text) {
@@ -105,10 +105,6 @@ public final class ImageBlock implements BlockType {
     }
 
     private static void error(EvaluatedBlock block, String key, String summary, String detail) {
-        block.diagnostics()
-                .error(
-                        summary,
-                        block.address() + ": " + detail,
-                        block.sourceRanges().getOrDefault(key, block.range()));
+        ClusterBlock.error(block, key, summary, block.address() + ": " + detail);
     }
 }

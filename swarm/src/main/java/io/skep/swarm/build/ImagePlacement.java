@@ -2,6 +2,8 @@ package io.skep.swarm.build;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -9,6 +11,8 @@ import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +32,11 @@ public final class ImagePlacement {
     private final SortedMap<Address, Resource> resources;
     private final List<Address> nodes;
     private final Map<Address, ObjectNode> documents = new HashMap<>();
+    private final Map<Address, Placement> placements = new HashMap<>();
 
     private ImagePlacement(SortedMap<Address, Resource> resources) {
         this.resources = resources;
-        this.nodes = ofKind("node").stream().map(Resource::address).toList();
+        this.nodes = ofKind(Kinds.NODE).stream().map(Resource::address).toList();
     }
 
     /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
@@ -44,23 +49,26 @@ public final class ImagePlacement {
     }
 
     private void placeAll() {
-        List<Resource> hosts = ofKind("host");
+        List<Resource> hosts = ofKind(Kinds.HOST);
         boolean simulated = !hosts.isEmpty()
                 && hosts.stream()
-                        .allMatch(host -> Values.textOf(host.spec(), "driver").equals(Optional.of("simulated")));
-        List<Resource> services = ofKind("service");
+                        .allMatch(host -> HostOutputs.of(host.spec()).driver().equals(Optional.of("simulated")));
+        Map<Address, List<Resource>> usersByImage = new HashMap<>();
+        for (Resource service : ofKind(Kinds.SERVICE)) {
+            ImageType.referencedBy(service.spec())
+                    .forEach(image -> usersByImage
+                            .computeIfAbsent(image, _ -> new ArrayList<>())
+                            .add(service));
+        }
         for (Resource image : ofKind(ImageType.KIND)) {
             if (simulated) {
                 resources.put(
                         image.address(), image.withSpec(image.spec().with(ImageSchema.SIMULATED, Values.bool(true))));
             }
-            List<Resource> users = services.stream()
-                    .filter(service -> ImageType.referencedBy(service.spec()).contains(image.address()))
-                    .toList();
+            List<Resource> users = usersByImage.getOrDefault(image.address(), List.of());
             for (Address node : nodes) {
-                List<Resource> allowed = users.stream()
-                        .filter(service -> mayRun(node, service.spec()))
-                        .toList();
+                List<Resource> allowed =
+                        users.stream().filter(service -> mayRun(node, service)).toList();
                 if (users.isEmpty() || !allowed.isEmpty()) {
                     place(image, node, allowed);
                 }
@@ -76,8 +84,7 @@ public final class ImagePlacement {
                         address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), image.location()));
         String key = image.address().toString();
         Entries spec = withEntry(holder.spec(), NodeImagesType.IMAGES, key, ImageType.nameOf(image.address()));
-        List<List<String>> limits =
-                services.stream().map(service -> architectures(service.spec())).toList();
+        List<List<String>> limits = services.stream().map(this::architectures).toList();
         if (!limits.isEmpty() && limits.stream().noneMatch(List::isEmpty)) {
             List<String> allowed =
                     limits.stream().flatMap(List::stream).distinct().sorted().toList();
@@ -102,9 +109,9 @@ public final class ImagePlacement {
     }
 
     /** Returns the architectures to which a service is limited, or none if it may run on any. */
-    private static List<String> architectures(Entries service) {
+    private List<String> architectures(Resource service) {
         return Stream.concat(
-                        Values.textsOf(service, "platforms").stream(),
+                        ServiceSpec.of(service.spec()).platforms().stream(),
                         constraints(service)
                                 .filter(constraint -> constraint.mustEqual()
                                         && constraint.key().equalsIgnoreCase("node.platform.arch"))
@@ -113,11 +120,11 @@ public final class ImagePlacement {
                 .toList();
     }
 
-    private static Stream<Constraint> constraints(Entries service) {
-        return Placement.of(service).constraints().stream();
+    private Stream<Constraint> constraints(Resource service) {
+        return placements.computeIfAbsent(service.address(), _ -> Placement.of(service.spec())).constraints().stream();
     }
 
-    private boolean mayRun(Address node, Entries service) {
+    private boolean mayRun(Address node, Resource service) {
         return constraints(service).noneMatch(constraint -> excludes(constraint, node));
     }
 

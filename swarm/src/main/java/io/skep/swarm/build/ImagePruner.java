@@ -5,7 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.image.ImageName;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Removes the builds that are no longer needed from one engine. An image that a container runs always stays. */
 record ImagePruner(ApplyContext context, EngineApi engine) {
@@ -39,11 +38,8 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
             return new Retained(names, search instanceof Managers.SearchResult.NoSwarm);
         }
         try {
-            for (ObjectNode service : reached.engine().list(ApiPath.to("/services"))) {
-                Stream.of("Spec", "PreviousSpec")
-                        .map(key -> service.path(key)
-                                .at("/TaskTemplate/ContainerSpec/Image")
-                                .asString(""))
+            for (SwarmService service : SwarmService.list(reached.engine())) {
+                Stream.of(service.image(), service.previousImage())
                         .map(ImageName::new)
                         .filter(name -> name.repository().equals(current.repository()))
                         .forEach(names::add);

@@ -4,6 +4,9 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,15 +24,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Reads the spec of an image, and derives the image's name from everything that goes into its build. */
-record ImageSpec(Entries values) {
+/**
+ * The spec of an image, from which its name is derived. A {@code raw} component holds a field as it is, to tell whether it
+ * is unknown or sensitive.
+ */
+record ImageSpec(
+        String context,
+        String dockerfile,
+        Map<String, String> args,
+        Map<String, String> secrets,
+        Optional<String> target,
+        Optional<String> platform,
+        @Named("build_host") Optional<String> buildHostReference,
+        Optional<Long> cacheLimit,
+        List<String> preload,
+        String contextDigest,
+        Optional<String> repository,
+        boolean simulated,
+        @Named("args") Value rawArgs,
+        @Named("secrets") Value rawSecrets,
+        @Named("target") Value rawTarget) {
+    private static final SpecReader<ImageSpec> READER = SpecReader.of(ImageSpec.class, ImageSchema.RESOURCE);
     private static final int TAG_LENGTH = 12;
+
+    static ImageSpec of(Entries spec) {
+        return READER.read(spec);
+    }
 
     /** Returns the start of the name of every image of a topology. */
     static String namespace(Ownership ownership) {
@@ -51,28 +77,18 @@ record ImageSpec(Entries values) {
         return OpaqueValues.containsSecret(args instanceof Entries entries ? entries.get(name) : args);
     }
 
-    Optional<String> text(String key) {
-        return Values.textOf(values, key);
-    }
-
     Optional<Address> buildHost() {
-        return text(ImageSchema.BUILD_HOST).map(host -> ObjectNames.resolveReference("host", host));
+        return buildHostReference.map(host -> ObjectNames.resolveReference(Kinds.HOST, host));
     }
 
     EngineLocation builder() {
-        return Values.boolOf(values, ImageSchema.SIMULATED).orElse(false)
+        return simulated
                 ? EngineLocation.SIMULATED
                 : buildHost().map(EngineLocation::of).orElse(EngineLocation.LOCAL);
     }
 
-    List<String> preload() {
-        return Values.textsOf(values, ImageSchema.PRELOAD);
-    }
-
     BuildContext files(Path directory) throws IOException {
-        return BuildContext.read(
-                FileNames.resolve(directory, text(ImageSchema.CONTEXT).orElseThrow()),
-                text(ImageSchema.DOCKERFILE).orElseThrow());
+        return BuildContext.read(FileNames.resolve(directory, context), dockerfile);
     }
 
     /** Returns the digest of a context as the spec holds it. */
@@ -91,16 +107,14 @@ record ImageSpec(Entries values) {
 
     /** Describes what makes BuildKit necessary, if anything does. */
     Optional<String> buildKitFeature(BuildContext files) throws IOException {
-        return files.buildKitFeature(keys(ImageSchema.ARGS))
+        return files.buildKitFeature(keys(rawArgs))
                 .or(() -> Optional.of("build secrets")
-                        .filter(_ -> !keys(ImageSchema.SECRETS).isEmpty()));
+                        .filter(_ -> !keys(rawSecrets).isEmpty()));
     }
 
     /** Returns the keys of a map, even if it is sensitive as a whole. */
-    Set<String> keys(String attribute) {
-        return Values.revealed(values.get(attribute)) instanceof Entries map
-                ? map.entries().keySet()
-                : Set.of();
+    static Set<String> keys(Value value) {
+        return Values.revealed(value) instanceof Entries map ? map.entries().keySet() : Set.of();
     }
 
     List<PreloadArchive> archives(Path directory) throws IOException {
@@ -124,25 +138,25 @@ record ImageSpec(Entries values) {
      * @param revision how often the user has forced a rebuild
      */
     Optional<ImageName> name(String preloadDigest, long revision, SecretDigest digests) {
-        Value args = values.get(ImageSchema.ARGS);
-        if (OpaqueValues.containsUnknown(args)
-                || OpaqueValues.isUnknown(Values.revealed(values.get(ImageSchema.SECRETS)))
-                || OpaqueValues.containsUnknown(values.get(ImageSchema.TARGET))) {
+
+        if (OpaqueValues.containsUnknown(rawArgs)
+                || OpaqueValues.isUnknown(Values.revealed(rawSecrets))
+                || OpaqueValues.containsUnknown(rawTarget)) {
             return Optional.empty();
         }
         ArrayNode inputs = EngineJson.array().add(preloadDigest).add(revision);
         // Without a platform the builder decides the architecture, so another builder must not reuse the old build.
-        String platformKey = text(ImageSchema.PLATFORM).isPresent() ? ImageSchema.PLATFORM : ImageSchema.BUILD_HOST;
-        Stream.of(ImageSchema.CONTEXT_DIGEST, ImageSchema.TARGET, platformKey)
-                .forEach(key -> inputs.add(text(key).orElse("")));
-        if (OpaqueValues.containsSecret(args)) {
-            inputs.add(digests.of(OpaqueValues.reveal(args)));
+        inputs.add(contextDigest)
+                .add(target.orElse(""))
+                .add(platform.or(this::buildHostReference).orElse(""));
+        if (OpaqueValues.containsSecret(rawArgs)) {
+            inputs.add(digests.of(OpaqueValues.reveal(rawArgs)));
         } else {
-            Values.textMapOf(values, ImageSchema.ARGS).forEach(inputs.addObject()::put);
+            args.forEach(inputs.addObject()::put);
         }
-        keys(ImageSchema.SECRETS).forEach(inputs::add);
+        keys(rawSecrets).forEach(inputs::add);
         String tag = Sha256.hex(EngineJson.write(inputs).getBytes(StandardCharsets.UTF_8))
                 .substring(0, TAG_LENGTH);
-        return text(ImageSchema.REPOSITORY).map(repository -> new ImageName(repository + ":" + tag));
+        return repository.map(prefix -> new ImageName(prefix + ":" + tag));
     }
 }

@@ -23,6 +23,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -33,6 +34,7 @@ import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +54,10 @@ import java.util.stream.Stream;
 public final class ImageType implements ResourceType, Pinning, Diffing, Naming, Sequencing, Sandboxed, Rehearsable {
     public static final String KIND = "image";
 
+    private static final SpecReader<ArchiveSpec> ARCHIVE = SpecReader.of(ArchiveSpec.class);
+
+    private record ArchiveSpec(Optional<String> file) {}
+
     private final BuilderSetup builderSetup;
 
     /** Creates the type. */
@@ -61,19 +67,17 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     /** Returns the image that a service's spec names through an expression such as {@code image.app.name}. */
     static List<Address> referencedBy(Entries service) {
-        return OpaqueValues.origins(List.of(service.get("image"))).stream()
+        return OpaqueValues.origins(List.of(ServiceSpec.of(service).rawImage())).stream()
                 .map(origin -> Address.parse(origin.resource()))
-                .filter(address -> address.kind().equals(KIND))
+                .filter(address -> address.is(KIND))
+                .distinct()
                 .toList();
     }
 
     /** Returns whether a service runs an image that skep builds. */
     public static boolean isUsedBy(Entries service) {
         return !referencedBy(service).isEmpty()
-                || Values.textOf(service, "image")
-                        .map(ImageName::new)
-                        .filter(ImageName::isBuilt)
-                        .isPresent();
+                || new ImageName(ServiceSpec.of(service).image()).isBuilt();
     }
 
     /** Returns the value of {@code image.NAME.name}. */
@@ -106,9 +110,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     @Override
     public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
-        Values.textsOf(spec, ImageSchema.PRELOAD).forEach(emptyArchive);
-        Path context = topologyDirectory.resolve(
-                Values.textOf(spec, ImageSchema.CONTEXT).orElseThrow());
+        ImageSpec image = ImageSpec.of(spec);
+        image.preload().forEach(emptyArchive);
+        Path context = topologyDirectory.resolve(image.context());
         return spec.with(
                         ImageSchema.CONTEXT,
                         Values.text(context.toAbsolutePath().normalize().toString()))
@@ -128,7 +132,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     /** An image exists as long as its builder or any node has it. A failed read never counts as a missing image. */
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        ImageOutputs built = new ImageOutputs(target.outputs());
+        ImageOutputs built = ImageOutputs.of(target.outputs());
         Optional<ImageName> name = built.name();
         if (name.isEmpty()) {
             return new Observed.Absent();
@@ -140,7 +144,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         Entries values =
                 target.spec().with(ImageSchema.CONTEXT_DIGEST, target.outputs().get(ImageSchema.CONTEXT_DIGEST));
         if (target.desired()
-                .filter(spec -> !hasSameArchives(context, new ImageSpec(spec), built))
+                .filter(spec -> !hasSameArchives(context, ImageSpec.of(spec), built))
                 .isPresent()) {
             values = values.with(ImageSchema.PRELOAD, Values.texts(List.of("(other images)")));
         }
@@ -162,19 +166,20 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         String subject = desired.address() + " (" + desired.location() + ")";
         ImageOutputs built = ImageOutputs.of(observed);
         // A moved image keeps its repository, so that the move changes no service.
-        String repository = new ImageOutputs(target.outputs())
+        String repository = ImageOutputs.of(target.outputs())
                 .name()
                 .map(ImageName::repository)
                 .orElseGet(() -> ImageSpec.repository(context.ownership(), desired.address()));
         Entries pinned = Entries.NONE.with(ImageSchema.REPOSITORY, Values.text(repository));
         try {
             PinnedContext source = PinnedContext.read(
-                    context, new ImageSpec(desired.spec()), new ImageOutputs(target.outputs()), subject);
+                    context, ImageSpec.of(desired.spec()), ImageOutputs.of(target.outputs()), subject);
             pinned = pinned.with(ImageSchema.CONTEXT_DIGEST, Values.text(source.digest()));
-            ImageSpec spec = new ImageSpec(desired.spec().overlaidWith(pinned));
+            ImageSpec spec = ImageSpec.of(desired.spec().overlaidWith(pinned));
             expectedPlatform(context, spec, built)
-                    .ifPresent(
-                            platform -> PlannedPlatforms.of(context).byImage().put(desired.address(), platform));
+                    .ifPresent(platform -> NodeImagesType.PlannedPlatforms.of(context)
+                            .byImage()
+                            .put(desired.address(), platform));
             return new PinnedSpec(
                     pinned,
                     Stream.concat(source.warnings().stream(), missingArchives(context, desired, subject).stream())
@@ -197,17 +202,16 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         if (image.dependencies().stream().anyMatch(dependency -> dependency.is(Kinds.ARCHIVE))) {
             return List.of();
         }
-        return new ImageSpec(image.spec())
-                .preload().stream()
-                        .map(file -> FileNames.resolve(context.directory(), file))
-                        .filter(file -> !Files.isRegularFile(file))
-                        .map(
-                                file -> Diagnostic.warning(
-                                                "Image archive not found",
-                                                subject + " preloads " + file + ", which is not a file.")
-                                        .withHint(
-                                                "Correct \"preload\". If an archive block builds the file, refer to it as archive.NAME.file."))
-                        .toList();
+        return ImageSpec.of(image.spec()).preload().stream()
+                .map(file -> FileNames.resolve(context.directory(), file))
+                .filter(file -> !Files.isRegularFile(file))
+                .map(
+                        file -> Diagnostic.warning(
+                                        "Image archive not found",
+                                        subject + " preloads " + file + ", which is not a file.")
+                                .withHint(
+                                        "Correct \"preload\". If an archive block builds the file, refer to it as archive.NAME.file."))
+                .toList();
     }
 
     /** Returns the platform that the image will have, or empty if the host that builds it does not exist yet. */
@@ -218,7 +222,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 && built.name().equals(spec.name(built.preloadDigest(), built.revision(), digests))) {
             return Optional.of(built.platform());
         }
-        Optional<Platform> configured = spec.text(ImageSchema.PLATFORM).map(Platform::parse);
+        Optional<Platform> configured = spec.platform().map(Platform::parse);
         EngineLocation builder = spec.builder();
         if (builder.equals(EngineLocation.LOCAL)) {
             Platform nativePlatform = new EngineImages(builder.reader(context)).nativePlatform();
@@ -247,7 +251,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public Entries plannedOutputs(Change change, Observed observed, String lineage) {
         ImageOutputs built = ImageOutputs.of(observed);
-        ImageSpec spec = new ImageSpec(desiredSpec(change));
+        ImageSpec spec = ImageSpec.of(desiredSpec(change));
         boolean archivesKnown = change instanceof Change.Update update
                 ? update.differences().stream()
                         .noneMatch(difference -> difference.path().equals(ImageSchema.PRELOAD))
@@ -273,9 +277,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
-        return Values.textOf(desiredSpec(dependencyChange), "file")
+        return ARCHIVE
+                .read(desiredSpec(dependencyChange))
+                .file()
                 .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
-                .filter(new ImageSpec(desired).preload()::contains)
+                .filter(ImageSpec.of(desired).preload()::contains)
                 .map(file ->
                         new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()
@@ -286,7 +292,8 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public boolean waitsFor(Change dependencyChange) {
         return !(dependencyChange instanceof Change.Update
-                && Set.of("host", "engine").contains(dependencyChange.address().kind()));
+                && Set.of(Kinds.HOST, Kinds.ENGINE)
+                        .contains(dependencyChange.address().kind()));
     }
 
     @Override
@@ -302,7 +309,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     /** The nodes keep the image when its builder is replaced. */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return List.of("host", "engine").contains(dependency.kind()) ? Coupling.SURVIVES : Coupling.ORDER;
+        return List.of(Kinds.HOST, Kinds.ENGINE).contains(dependency.kind()) ? Coupling.SURVIVES : Coupling.ORDER;
     }
 
     @Override
@@ -322,14 +329,15 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     }
 
     private List<Step> buildSteps(Address address, Entries spec, PlanContext context) {
-        ImageOutputs built = ImageOutputs.of(context.observed(address));
+        Entries prior =
+                context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
         List<Step> steps = new ArrayList<>();
-        new ImageSpec(spec)
+        ImageSpec.of(spec)
                 .builder()
                 .host()
                 .ifPresent(host -> steps.addAll(builderSetup.steps(
                         address, host, context.spec(host.engine()).orElse(Entries.NONE))));
-        steps.add(new BuildImage(address, spec, built.values(), built.revisionAfter(context.change(address))));
+        steps.add(new BuildImage(address, spec, prior, ImageOutputs.of(prior).revisionAfter(context.change(address))));
         return steps;
     }
 

@@ -1,6 +1,7 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
@@ -20,6 +21,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The {@code node_images} resource type. {@code node_images.X} is the set of built images that {@code host.X} must have.
@@ -56,6 +60,26 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                     new Type.MapOf(new Type.ListOf(new Type.Text(), false), false),
                     "The architectures to which the services limit an image. Other nodes do not get it."));
 
+    private static final SpecReader<NodeImages> READER = SpecReader.of(NodeImages.class, SCHEMA);
+
+    /**
+     * The spec. Each map's keys are the addresses of images.
+     *
+     * @param images all images, including those whose names are not known yet
+     */
+    record NodeImages(
+            Entries images, @Named("images") Map<String, String> names, Map<String, List<String>> architectures) {
+        static NodeImages of(Entries spec) {
+            return READER.read(spec);
+        }
+
+        /** Returns whether the services that use an image keep its tasks off nodes of this platform. */
+        boolean isKeptOff(String image, Platform node) {
+            List<String> allowed = architectures.getOrDefault(image, List.of());
+            return !allowed.isEmpty() && !allowed.contains(node.architecture());
+        }
+    }
+
     /** Returns the engines of the nodes that have received images. */
     static List<EngineLocation> locations(ReadContext context) {
         return context.findByOutput(KIND, "copied", "true").stream()
@@ -71,12 +95,6 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                     host.label() + ": `uname -m` failed: " + result.stderr().strip(), false);
         }
         return Platform.parse("linux/" + result.stdout().strip());
-    }
-
-    /** Returns whether the services that use an image keep its tasks off nodes of this platform. */
-    static boolean isKeptOff(Entries spec, String image, Platform node) {
-        List<String> allowed = Values.textsOf(Values.entriesOf(spec, ARCHITECTURES), image);
-        return !allowed.isEmpty() && !allowed.contains(node.architecture());
     }
 
     static String mismatch(String image, Platform built, Address node, Platform actual) {
@@ -124,11 +142,11 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         }
         try {
             List<ImageName> present = new EngineImages(HostEngines.reader(context, target.address())).built();
+            NodeImages spec = NodeImages.of(target.spec());
             SortedMap<String, String> images = new TreeMap<>();
-            for (Map.Entry<String, String> image :
-                    Values.textMapOf(target.spec(), IMAGES).entrySet()) {
+            for (Map.Entry<String, String> image : spec.names().entrySet()) {
                 if (present.contains(new ImageName(image.getValue()))
-                        || isKeptOff(target.spec(), image.getKey(), platformOf(context, target.address()))) {
+                        || spec.isKeptOff(image.getKey(), platformOf(context, target.address()))) {
                     images.put(image.getKey(), image.getValue());
                 }
             }
@@ -156,9 +174,10 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
             return new PinnedSpec(Entries.NONE, List.of(Diagnostic.warning("Architecture not known", detail)));
         }
         List<Diagnostic> errors = new ArrayList<>();
-        for (String image : Values.entriesOf(desired.spec(), IMAGES).entries().keySet()) {
+        NodeImages spec = NodeImages.of(desired.spec());
+        for (String image : spec.images().entries().keySet()) {
             Platform built = PlannedPlatforms.of(context).byImage().get(Address.parse(image));
-            if (built != null && !actual.canRun(built) && !isKeptOff(desired.spec(), image, actual)) {
+            if (built != null && !actual.canRun(built) && !spec.isKeptOff(image, actual)) {
                 errors.add(Diagnostic.error("Wrong architecture", mismatch(image, built, address, actual) + ".")
                         .withHint(mismatchHint(built, actual) + "."));
             }
@@ -199,5 +218,18 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("CopyImages", CopyImages.class, "RemoveNodeImages", RemoveNodeImages.class);
+    }
+
+    /** The platform that each image will have. An image leaves it in the refresh cache for the nodes to check. */
+    record PlannedPlatforms(Map<Address, Platform> byImage) {
+        static PlannedPlatforms of(ReadContext context) {
+            RefreshCache cache = context.cache();
+            synchronized (cache) {
+                PlannedPlatforms platforms = cache.get(PlannedPlatforms.class)
+                        .orElseGet(() -> new PlannedPlatforms(new ConcurrentHashMap<>()));
+                cache.put(platforms);
+                return platforms;
+            }
+        }
     }
 }

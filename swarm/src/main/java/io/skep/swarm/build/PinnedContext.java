@@ -26,7 +26,7 @@ record PinnedContext(String digest, List<Diagnostic> warnings) {
         BuildContext files = spec.files(context.directory());
         String digest = ImageSpec.shortDigest(files);
         List<Diagnostic> warnings = new ArrayList<>();
-        Optional<String> feature = files.buildKitFeature(spec.keys(ImageSchema.ARGS));
+        Optional<String> feature = files.buildKitFeature(ImageSpec.keys(spec.rawArgs()));
         if (feature.isPresent() && !digest.equals(built.contextDigest())) {
             digest = ImageSpec.withBuildKit(digest);
         } else if (feature.isPresent() && hasLegacyBuild(context, built)) {

@@ -1,37 +1,31 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.service.spec.ServiceSpec;
 
 /**
  * Removes the older builds of a service's image from the nodes. It follows the rollout, because until then the swarm may
  * still roll back to one of them.
  */
-public record PruneImages(Address address, Entries spec) implements Step {
-    @Override
-    public Address target() {
-        return address;
-    }
+public record PruneImages(Address address, Entries spec) implements ObjectStep {
 
     @Override
     public String title() {
-        return "Prune old images of " + ObjectNames.dockerName(address);
+        return "Prune old images of " + dockerName();
     }
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        String repository =
-                new ImageName(Values.textOf(context.resolve(spec), "image").orElseThrow()).repository();
+        String repository = new ImageName(ServiceSpec.of(context.resolve(spec)).image()).repository();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
-            ImageOutputs image = new ImageOutputs(outputs);
+            ImageOutputs image = ImageOutputs.of(outputs);
             if (image.name()
                     .filter(name -> name.repository().equals(repository))
                     .isPresent()) {

@@ -24,8 +24,8 @@ record RemoveImage(Address address, Entries spec) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        ImageSpec image = new ImageSpec(spec);
-        String repository = image.text(ImageSchema.REPOSITORY).orElseThrow();
+        ImageSpec image = ImageSpec.of(spec);
+        String repository = image.repository().orElseThrow();
         for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
             if (!context.isBeingRemoved(node)) {
                 new ImagePruner(context, HostEngines.api(context, node)).removeRepository(repository);

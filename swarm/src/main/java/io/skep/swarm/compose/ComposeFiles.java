@@ -82,8 +82,8 @@ public final class ComposeFiles {
     /** Returns the file with its {@code include} entries resolved. */
     private Mapping resolveIncludes(Mapping file, String directory, ComposeVariables variables, List<String> chain) {
         Mapping resolved = file.without("include");
-        Optional<YamlNode> includes = file.get("include");
-        for (YamlNode include : includes.map(YamlNode::items).orElse(List.of())) {
+
+        for (YamlNode include : file.items("include")) {
             resolved = mergeIncluded(resolved, loadInclude(include, directory, variables, chain));
         }
         return resolved;
@@ -95,10 +95,8 @@ public final class ComposeFiles {
                 ? mapping
                 : new Mapping(Map.of("path", new Entry(include.range(), include)), include.range());
         FilePaths resolver = new FilePaths(directory);
-        List<String> paths = options.get("path").map(YamlNode::items).orElse(List.of()).stream()
-                .flatMap(path -> YamlNode.text(path).stream())
-                .map(resolver::rebase)
-                .toList();
+        List<String> paths =
+                options.texts("path").stream().map(resolver::rebase).toList();
         if (paths.isEmpty()) {
             reader.diagnostics()
                     .error("Missing include path", "An include must specify a file in \"path\".", include.range());
@@ -106,9 +104,8 @@ public final class ComposeFiles {
         }
         String projectDirectory =
                 options.text("project_directory").map(resolver::rebase).orElse(FilePaths.directoryOf(paths.getFirst()));
-        ComposeVariables scope = options.get("env_file").isPresent()
-                ? withEnvFiles(
-                        variables, options.get("env_file").map(YamlNode::items).orElse(List.of()), resolver)
+        ComposeVariables scope = options.has("env_file")
+                ? withEnvFiles(variables, options.items("env_file"), resolver)
                 : reader.withDotEnv(variables, projectDirectory, include.range());
         return load(paths, projectDirectory, scope, include.range(), chain);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -226,5 +227,22 @@ public final class ComposeMerger {
                                 service.range())
                         .entries()
                 : listed.entries();
+    }
+
+    /** Returns the name-value pairs under a key, whether they are written as a mapping or as a list. */
+    public static Mapping dictionary(Mapping owner, String key) {
+        return owner.get(key).map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping pairs
+                ? pairs
+                : new Mapping(Map.of(), owner.range());
+    }
+
+    /** Returns the name-value pairs under a key as a sorted map. A name without a value maps to an empty string. */
+    public static Map<String, String> strings(Mapping owner, String key) {
+        Map<String, String> strings = new TreeMap<>();
+        dictionary(owner, key)
+                .entries()
+                .forEach((name, entry) ->
+                        strings.put(name, YamlNode.text(entry.value()).orElse("")));
+        return strings;
     }
 }

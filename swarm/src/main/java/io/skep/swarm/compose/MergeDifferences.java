@@ -90,20 +90,18 @@ record MergeDifferences(DeployDifferences differences) {
     }
 
     private void checkEnvironment(Mapping earlier, Mapping later) {
-        if (earlier.get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping before
-                && later.get("environment").map(ComposeMerger::toDictionary).orElse(null) instanceof Mapping after) {
-            after.entries().forEach((name, entry) -> {
-                if (!before.text(name).orElse("").isEmpty()) {
-                    differences.recordOverride(entry.keyRange());
-                }
-            });
-        }
+        Mapping before = ComposeMerger.dictionary(earlier, "environment");
+        ComposeMerger.dictionary(later, "environment").entries().forEach((name, entry) -> {
+            if (!before.text(name).orElse("").isEmpty()) {
+                differences.recordOverride(entry.keyRange());
+            }
+        });
     }
 
     private void checkLogging(Mapping earlier, Mapping later) {
         if (!earlier.entries().isEmpty()
-                && earlier.get("options").isEmpty()
-                && later.get("options").isPresent()
+                && !earlier.has("options")
+                && later.has("options")
                 && ComposeMerger.hasSameDriver(earlier, later)) {
             warn(
                     "skep applies these options",
@@ -115,24 +113,19 @@ record MergeDifferences(DeployDifferences differences) {
     private void checkNetworks(Mapping earlier, Mapping later) {
         ComposeMerger.networks(later).forEach((name, entry) -> {
             Mapping before = earlier.mapping("networks").mapping(name);
-            if (later.get("networks").isEmpty()
-                    || earlier.mapping("networks").get(name).isEmpty()) {
+            if (!later.has("networks") || earlier.mapping("networks").get(name).isEmpty()) {
                 return;
             }
             Mapping after = later.mapping("networks").mapping(name);
-            if (!aliases(after).containsAll(aliases(before))
-                    || before.get("driver_opts").isPresent()
-                    || after.get("driver_opts").isPresent()) {
+            if (!after.texts("aliases").containsAll(before.texts("aliases"))
+                    || before.has("driver_opts")
+                    || after.has("driver_opts")) {
                 warn(
                         "skep merges the aliases and options of both files for this network",
                         "uses those of one file",
                         entry.keyRange());
             }
         });
-    }
-
-    private static List<String> aliases(Mapping attachment) {
-        return attachment.get("aliases").map(YamlNode::texts).orElse(List.of());
     }
 
     /**
@@ -142,9 +135,7 @@ record MergeDifferences(DeployDifferences differences) {
     private void checkFileMounts(String key, Mapping earlier, Mapping later) {
         List<YamlNode> mergedItems = ComposeMerger.merge(
                         withOnlyKey(earlier, key), withOnlyKey(later, key), "services.service")
-                .get(key)
-                .map(YamlNode::items)
-                .orElse(List.of());
+                .items(key);
         Set<String> sources = new HashSet<>();
         for (YamlNode item : mergedItems) {
             Optional<String> source = item instanceof Mapping mapping ? mapping.text("source") : YamlNode.text(item);

@@ -3,12 +3,10 @@ package io.skep.swarm.compose;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Names the resources of a stack as {@code docker stack deploy} does: {@code shop_web} in the swarm, and therefore
@@ -61,10 +59,9 @@ public record StackNames(Address stack) {
     /** Returns whether a definition is {@code external}, meaning that the stack does not create the object. */
     public static boolean isExternal(Mapping definition) {
         return definition
-                .get("external")
-                .map(value -> value instanceof Mapping
-                        || YamlNode.text(value).filter("true"::equals).isPresent())
-                .orElse(false);
+                .text("external")
+                .map("true"::equals)
+                .orElseGet(() -> definition.nested("external").isPresent());
     }
 
     /** Returns the string that a resource's configuration uses to refer to the resource at an address. */
@@ -72,16 +69,9 @@ public record StackNames(Address stack) {
         return address.module().isEmpty() ? address.name() : address.toString();
     }
 
-    /** Returns the labels from the file plus the stack's namespace label. */
-    public Entries labels(Optional<YamlNode> definition) {
-        Map<String, String> labels = new TreeMap<>();
-        definition.map(ComposeMerger::toDictionary).ifPresent(value -> {
-            if (value instanceof Mapping mapping) {
-                mapping.entries()
-                        .forEach((name, entry) ->
-                                labels.put(name, YamlNode.text(entry.value()).orElse("")));
-            }
-        });
+    /** Returns the {@code labels} of a definition, plus the stack's namespace label. */
+    public Entries labels(Mapping definition) {
+        Map<String, String> labels = ComposeMerger.strings(definition, "labels");
         labels.put(NAMESPACE_LABEL, namespace());
         return Values.textEntries(labels);
     }

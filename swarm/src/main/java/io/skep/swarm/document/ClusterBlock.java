@@ -69,4 +69,9 @@ public record ClusterBlock(
                 dependencies,
                 block.range().toString()));
     }
+
+    /** Reports an error at one of a block's attributes, or at the block if the attribute has no location. */
+    public static void error(EvaluatedBlock block, String attribute, String summary, String detail) {
+        block.diagnostics().error(summary, detail, block.sourceRanges().getOrDefault(attribute, block.range()));
+    }
 }

@@ -1,10 +1,12 @@
 package io.skep.swarm.document;
 
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,6 +33,14 @@ public final class DocumentWriter {
     /** Writes an integer attribute. */
     public DocumentWriter number(String name, String field) {
         Values.longOf(spec, name).ifPresent(number -> document.put(field, number));
+        return this;
+    }
+
+    /** Writes an attribute that is a number with a fraction. */
+    public DocumentWriter decimal(String name, String field) {
+        if (spec.get(name) instanceof Value.Numeric number) {
+            document.put(field, number.number());
+        }
         return this;
     }
 
@@ -68,15 +78,29 @@ public final class DocumentWriter {
         return this;
     }
 
-    /** Sets a field to a list of strings. An empty list removes the field, because the engine omits empty lists. */
-    public static void putList(ObjectNode document, String field, List<String> texts) {
-        if (texts.isEmpty()) {
-            document.remove(field);
-            return;
+    /** Writes a nested block into the object in a field, unless the block is absent or empty. */
+    public DocumentWriter block(String name, String field, Consumer<DocumentWriter> attributes) {
+        Entries block = Values.entriesOf(spec, name);
+        if (!block.entries().isEmpty()) {
+            attributes.accept(new DocumentWriter(block, getOrCreateObject(document, field)));
         }
+        return this;
+    }
+
+    /** Sets a field to an array. An empty array removes the field, because the engine omits empty lists. */
+    public static void putArray(ObjectNode document, String field, ArrayNode items) {
+        if (items.isEmpty()) {
+            document.remove(field);
+        } else {
+            document.set(field, items);
+        }
+    }
+
+    /** Sets a field to a list of strings, or removes it if the list is empty. */
+    public static void putList(ObjectNode document, String field, List<String> texts) {
         ArrayNode list = EngineJson.array();
         texts.forEach(list::add);
-        document.set(field, list);
+        putArray(document, field, list);
     }
 
     /** Sets a field to a map of strings. An empty map removes the field, because the engine omits empty maps. */

@@ -1,20 +1,17 @@
 package io.skep.swarm.document;
 
+import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Converts durations between the topology's format ({@code 1m30s}) and the engine's (nanoseconds). */
 public final class Durations {
 
-    private static final Pattern COMPONENT = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
     private static final Map<String, Long> UNITS = units();
 
     private Durations() {}
@@ -25,19 +22,9 @@ public final class Durations {
      * @throws IllegalArgumentException if the text is not a duration
      */
     public static Duration parse(String text) {
-        Matcher matcher = COMPONENT.matcher(text);
-        long nanos = 0;
-        int end = 0;
-        while (matcher.find() && matcher.start() == end) {
-            BigDecimal unit = BigDecimal.valueOf(UNITS.getOrDefault(matcher.group(2), 1L));
-            nanos += new BigDecimal(matcher.group(1)).multiply(unit).longValue();
-            end = matcher.end();
-        }
-        if (end == 0 || end != text.length()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a valid duration. Use a value such as 10s or 1m30s");
-        }
-        return Duration.ofNanos(nanos);
+        return Duration.ofNanos(DurationSyntax.nanoseconds(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "\"" + text + "\" is not a valid duration. Use a value such as 10s or 1m30s")));
     }
 
     /** Returns the duration under a key in nanoseconds, or empty if the key is absent. */

@@ -9,6 +9,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -38,6 +39,10 @@ public final class OwnerLabels {
 
     private static final String ALL_LABELS = "all_labels";
 
+    private static final SpecReader<Removals> REMOVALS = SpecReader.of(Removals.class);
+
+    private record Removals(List<String> labels, boolean allLabels) {}
+
     private OwnerLabels() {}
 
     /** Writes the ownership labels and the desired labels into a label map. Labels set by other tools are kept. */
@@ -55,8 +60,9 @@ public final class OwnerLabels {
 
     /** Removes the labels that were deleted from the topology. Call this before writing the desired ones. */
     public static void remove(ObjectNode labels, Entries removed) {
-        Values.textsOf(removed, "labels").forEach(labels::remove);
-        if (Values.boolOf(removed, ALL_LABELS).orElse(false)) {
+        Removals removals = REMOVALS.read(removed);
+        labels.remove(removals.labels());
+        if (removals.allLabels()) {
             labels.remove(userLabels(labels).entries().keySet());
         }
     }
@@ -114,8 +120,8 @@ public final class OwnerLabels {
      */
     public static Optional<String> unmanagedReason(
             JsonNode labels, Ownership ownership, Entries storedOutputs, String key, String id) {
-        boolean imported = Values.boolOf(storedOutputs, IMPORTED).orElse(false)
-                && Values.textOf(storedOutputs, key).filter(id::equals).isPresent();
+        boolean imported = ObjectOutputs.of(storedOutputs).imported()
+                && storedOutputs.get(key).equals(Values.text(id));
         return hasNoOwner(labels) && imported ? Optional.empty() : unmanagedReason(labels, ownership);
     }
 

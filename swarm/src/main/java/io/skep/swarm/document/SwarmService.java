@@ -1,6 +1,7 @@
 package io.skep.swarm.document;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import java.util.List;
@@ -10,6 +11,8 @@ import tools.jackson.databind.JsonNode;
 
 /** A service, as a manager reports it. A field that the document does not have is an empty string or zero. */
 public record SwarmService(JsonNode json) implements SwarmObject {
+    /** The name of the output that holds the ID. */
+    public static final String ID = "service_id";
 
     /** Returns all services of the swarm, whoever created them. */
     public static List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
@@ -45,6 +48,11 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return spec().path("Labels");
     }
 
+    @Override
+    public Entries outputs() {
+        return ObjectOutputs.toStored(ID, id(), name());
+    }
+
     public JsonNode spec() {
         return json.path("Spec");
     }
@@ -71,6 +79,11 @@ public record SwarmService(JsonNode json) implements SwarmObject {
 
     public String image() {
         return spec().at("/TaskTemplate/ContainerSpec/Image").asString("");
+    }
+
+    /** Returns the image that a rollback would return to. */
+    public String previousImage() {
+        return json.at("/PreviousSpec/TaskTemplate/ContainerSpec/Image").asString("");
     }
 
     /** Returns whether the tasks print to a TTY, so that their logs have no frames. */

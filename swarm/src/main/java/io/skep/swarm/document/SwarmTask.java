@@ -66,6 +66,11 @@ public record SwarmTask(JsonNode json) {
         return slotNumber() > 0 ? Long.toString(slotNumber()) : nodeId();
     }
 
+    /** Like {@link #slot()}, but knows that the slots of a replicated job start at 0, which the API leaves out. */
+    public String slot(boolean ofReplicatedJob) {
+        return ofReplicatedJob && !json.has("Slot") ? "0" : slot();
+    }
+
     /** Returns the current state: {@code new pending ... running complete failed rejected shutdown}. */
     public String state() {
         return json.path("Status").path("State").asString("");

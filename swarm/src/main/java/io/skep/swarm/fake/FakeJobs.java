@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.service.spec.ModeMapper;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,7 +30,7 @@ final class FakeJobs {
 
     /** Starts the first or the next run of a job. Does nothing for another service. */
     static void startIteration(ObjectNode service) {
-        if (ModeMapper.isJob(service.path("Spec"))) {
+        if (ServiceMode.of(service.path("Spec")).isJob()) {
             int next = service.has("ID") ? indexOf(iterationOf(service)) + 1 : 0;
             ObjectNode iteration = service.putObject("JobStatus").putObject("JobIteration");
             if (next > 0) {

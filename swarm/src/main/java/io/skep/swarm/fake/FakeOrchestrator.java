@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.service.spec.ModeMapper;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ final class FakeOrchestrator {
                 tasks.setStatus(task, "rejected", "assigned node no longer meets constraints");
             }
         }
-        if (ModeMapper.isJob(service.path("Spec"))) {
+        if (ServiceMode.of(service.path("Spec")).isJob()) {
             jobs.reconcile(service);
             return;
         }

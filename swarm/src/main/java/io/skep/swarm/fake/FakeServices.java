@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.document.ServiceMode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +50,7 @@ final class FakeServices {
         } else if (!config.isEmpty() && !hasRuntimeReference(container, config)) {
             return Optional.of("CredentialSpec references config '" + config
                     + "', but that config isn't in config references with RuntimeTarget");
-        } else if (ModeMapper.isJob(spec) && spec.path("UpdateConfig").isObject()) {
+        } else if (ServiceMode.of(spec).isJob() && spec.path("UpdateConfig").isObject()) {
             return Optional.of("Jobs may not have an update config");
         } else if (spec.at("/EndpointSpec/Mode").asString("").equals("dnsrr")
                 && spec.at("/EndpointSpec/Ports").valueStream().anyMatch(port -> !isHostMode(port))) {

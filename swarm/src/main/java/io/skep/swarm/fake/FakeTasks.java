@@ -1,9 +1,9 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.service.spec.ModeMapper;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,7 +94,7 @@ final class FakeTasks {
         task.set("Spec", spec.path("TaskTemplate").deepCopy());
         task.set(ENDPOINT, spec.path(ENDPOINT) instanceof ObjectNode own ? own.deepCopy() : EngineJson.object());
         task.put(SPEC_VERSION, service.path(SPEC_VERSION).asInt(0));
-        if (ModeMapper.isJob(spec)) {
+        if (ServiceMode.of(spec).isJob()) {
             task.set("JobIteration", FakeJobs.iterationOf(service).deepCopy());
         }
         task.put("DesiredState", goalOf(task)).putObject("Status").put("State", "new");

@@ -1,6 +1,8 @@
 package io.skep.swarm.impact;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
@@ -9,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The tasks that run on one node right now, and so stop with its engine.
@@ -54,22 +55,20 @@ public record NodeWorkload(List<Share> services) {
     /** Finds the workload of a node in a survey that has read the tasks. */
     public static NodeWorkload of(SwarmSurvey survey, String nodeId) {
         List<Share> shares = new ArrayList<>();
-        for (ObjectNode service : survey.services()) {
-            JsonNode spec = service.path("Spec");
+        for (SwarmService service : survey.services()) {
+            JsonNode spec = service.spec();
             List<String> taskNodes = survey.nodesOfTasks(service).orElseThrow();
             long tasks = Collections.frequency(taskNodes, nodeId);
             if (tasks > 0) {
-                boolean mayMove = !spec.path("Mode").has("Global")
-                        && !spec.path("Mode").has("GlobalJob")
+                boolean mayMove = !service.mode().isGlobal()
                         && Placement.of(spec)
                                         .maxTasks(survey.nodes().stream()
-                                                .filter(node -> !node.path("ID")
-                                                        .asString("")
-                                                        .equals(nodeId))
+                                                .filter(node ->
+                                                        !new NodeView(node).id().equals(nodeId))
                                                 .toList())
                                 > 0;
                 shares.add(new Share(
-                        spec.path("Name").asString(""),
+                        service.name(),
                         tasks,
                         taskNodes.size(),
                         mayMove ? LocalVolumes.of(spec) : new LocalVolumes(List.of())));

@@ -4,13 +4,15 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.OnlyManagerAddress;
 import io.skep.swarm.node.model.EngineOutage;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
@@ -41,13 +43,13 @@ public record PlannedNode(
     public static List<PlannedNode> all(PlanContext context) {
         Map<String, ObjectNode> surveyed = new TreeMap<>();
         context.survey(SwarmSurvey.class)
-                .ifPresent(survey -> survey.nodes()
-                        .forEach(node -> surveyed.put(node.path("ID").asString(""), node)));
+                .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(new NodeView(node).id(), node)));
         List<PlannedNode> nodes = new ArrayList<>();
         for (Address address : context.addresses(Kinds.NODE)) {
             Entries outputs =
                     context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
-            Optional<ObjectNode> before = NodeDocument.id(outputs)
+            Optional<ObjectNode> before = NodeOutputs.of(outputs)
+                    .nodeId()
                     .map(surveyed::remove)
                     .or(() -> valuesBefore(context, address)
                             .map(values -> fromAttributes(context, address, values, outputs)));
@@ -114,7 +116,7 @@ public record PlannedNode(
     private static ObjectNode joining(PlanContext context, Address address) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         String name = context.spec(address.host())
-                .flatMap(host -> Values.textOf(host, "name"))
+                .flatMap(host -> HostOutputs.of(host).name())
                 .orElse(address.label());
         node.putObject("Description").put("Hostname", name);
         valuesBefore(context, address.engine())
@@ -125,10 +127,12 @@ public record PlannedNode(
 
     private static ObjectNode fromAttributes(PlanContext context, Address address, Entries values, Entries outputs) {
         ObjectNode node = joining(context, address);
-        NodeDocument.id(outputs).ifPresent(id -> node.put("ID", id));
-        Values.textOf(outputs, "address")
+        NodeOutputs.of(outputs).nodeId().ifPresent(id -> node.put("ID", id));
+        NodeOutputs.of(outputs)
+                .address()
                 .ifPresent(ip -> node.putObject("Status").put("Addr", ip));
-        Values.textOf(outputs, "hostname")
+        NodeOutputs.of(outputs)
+                .hostname()
                 .ifPresent(name -> node.withObject("/Description").put("Hostname", name));
         NodeAttributes.putSpec(node, values, List.of());
         return node;
@@ -137,7 +141,7 @@ public record PlannedNode(
     private static ObjectNode withSettings(
             PlanContext context, ObjectNode node, List<Difference> differences, Address address) {
         Entries desired = context.spec(address).orElse(Entries.NONE);
-        if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
+        if (NodeSpec.of(desired).exclusive()) {
             node.withObject("/Spec").remove("Labels");
         }
         NodeAttributes.putSpec(node, desired, differences);
@@ -171,7 +175,7 @@ public record PlannedNode(
 
     /** Returns the node's ID before the plan, or an empty string if it is not known. */
     String id() {
-        return before.map(node -> node.path("ID").asString("")).orElse("");
+        return before.map(node -> new NodeView(node).id()).orElse("");
     }
 
     /** Returns the node before and after the plan, as far as it exists. */

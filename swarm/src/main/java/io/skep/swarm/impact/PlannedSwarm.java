@@ -6,14 +6,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceDocument;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The nodes and services of a swarm before and after a plan. Has no side effects. */
 public final class PlannedSwarm {
@@ -50,18 +51,17 @@ public final class PlannedSwarm {
 
     /** Returns a forecast for every service of the topology, of the state and of the survey. */
     List<ServiceForecast> services() {
-        Map<String, ObjectNode> surveyed = new TreeMap<>();
-        survey.ifPresent(read -> read.services()
-                .forEach(service -> surveyed.put(service.at("/Spec/Name").asString(""), service)));
+        Map<String, SwarmService> surveyed = new TreeMap<>();
+        survey.ifPresent(read -> read.services().forEach(service -> surveyed.put(service.name(), service)));
         List<ServiceForecast> services = new ArrayList<>();
         for (Address address : context.addresses(Kinds.SERVICE)) {
             Optional<Entries> before = PlannedNode.valuesBefore(context, address);
-            Optional<ObjectNode> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
+            Optional<SwarmService> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
             services.add(forecast(address, true, before, context.change(address), document));
         }
         surveyed.forEach((name, document) -> {
             Address address = Address.of(Kinds.SERVICE, name);
-            Entries values = ServiceDocument.read(document, Entries.NONE, Map.of(), Map.of());
+            Entries values = ServiceDocument.read(document.json(), Entries.NONE, Map.of(), Map.of());
             services.add(
                     forecast(address, false, Optional.of(values), new Change.NoOp(address), Optional.of(document)));
         });
@@ -69,14 +69,18 @@ public final class PlannedSwarm {
     }
 
     private ServiceForecast forecast(
-            Address address, boolean managed, Optional<Entries> before, Change change, Optional<ObjectNode> document) {
+            Address address,
+            boolean managed,
+            Optional<Entries> before,
+            Change change,
+            Optional<SwarmService> document) {
         return new ServiceForecast(
                 this,
                 new ServiceUpdate(
                         address,
                         before,
                         change,
-                        document.filter(SwarmSurvey::hasUnfinishedUpdate).isPresent()),
+                        document.filter(SwarmService::hasUnfinishedUpdate).isPresent()),
                 managed,
                 document.flatMap(service -> survey.flatMap(read -> read.nodesOfTasks(service))));
     }
@@ -86,7 +90,7 @@ public final class PlannedSwarm {
      * satisfy one, its value may come from something that skep has not read: a label that was set by hand, or the name
      * that a new host will report.
      */
-    public Placement placementOf(Entries service) {
+    public Placement placementOf(ServiceSpec service) {
         return Placement.of(service)
                 .retaining(constraint -> (survey.isPresent() && (!hasNewHosts || constraint.isAboutNodeSpec()))
                         || nodes.stream().flatMap(PlannedNode::states).anyMatch(constraint::mayMatch));

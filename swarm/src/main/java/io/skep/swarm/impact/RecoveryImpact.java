@@ -11,12 +11,11 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.service.placement.LocalVolumes;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,8 +97,7 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
         @Override
         public Change change(Address address) {
             return spec(address)
-                    .filter(spec -> address.is(Kinds.NODE)
-                            && Values.textOf(spec, "role").equals(Optional.of(NodeDocument.MANAGER)))
+                    .filter(spec -> address.is(Kinds.NODE) && NodeSpec.of(spec).isManager())
                     .<Change>map(spec -> new Change.Replace(address, spec, spec, List.of()))
                     .orElseGet(() -> new Change.NoOp(address));
         }

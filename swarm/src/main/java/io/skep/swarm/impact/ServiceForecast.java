@@ -6,13 +6,12 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.service.spec.ModeMapper;
-import io.skep.swarm.service.spec.NetworkMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.VolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +30,8 @@ final class ServiceForecast {
     private final ServiceUpdate update;
     private final boolean managed;
     private final Optional<Set<String>> taskNodes;
-    private final Entries before;
-    private final Entries after;
+    private final ServiceSpec before;
+    private final ServiceSpec after;
     private final Placement former;
     private final Placement next;
 
@@ -48,8 +47,8 @@ final class ServiceForecast {
         this.update = update;
         this.managed = managed;
         this.taskNodes = taskNodes.map(Set::copyOf);
-        this.before = update.before().orElse(Entries.NONE);
-        this.after = update.after().orElse(Entries.NONE);
+        this.before = ServiceSpec.of(update.before().orElse(Entries.NONE));
+        this.after = ServiceSpec.of(update.after().orElse(Entries.NONE));
         this.former = swarm.placementOf(before);
         this.next = update.deploys() ? swarm.placementOf(after) : former;
         // A task stays on its node if only the platforms or the limit per node change, so those rule out no node.
@@ -62,7 +61,7 @@ final class ServiceForecast {
                                         .filter(state -> lasting.capacityOf(state) > 0)
                                         .isPresent())
                         .toList();
-        boolean runs = ServiceUpdate.hasLastingTasks(before);
+        boolean runs = before.hasLastingTasks();
         this.hosts = holders.stream()
                 .filter(node -> hasTask(node)
                         || (runs
@@ -154,9 +153,9 @@ final class ServiceForecast {
                 || update.change() instanceof Change.Replace) {
             return false;
         }
-        List<Address> attached = new ArrayList<>(NetworkMapper.dependencies(before));
-        attached.addAll(
-                NetworkMapper.dependencies(context.spec(update.address()).orElse(Entries.NONE)));
+        List<Address> attached = new ArrayList<>(before.networks());
+        attached.addAll(ServiceSpec.of(context.spec(update.address()).orElse(Entries.NONE))
+                .networks());
         return context.addresses(Kinds.NETWORK).stream()
                 .filter(network -> attached.contains(network.withoutDeposedSuffix()))
                 .anyMatch(network -> context.change(network) instanceof Change.Replace
@@ -165,23 +164,21 @@ final class ServiceForecast {
 
     private boolean losesClusterVolume() {
         PlanContext context = swarm.context();
-        Set<String> sources = LocalVolumes.mounts(before)
-                .filter(mount -> Values.textOf(mount, "type").equals(Optional.of("cluster")))
-                .flatMap(mount -> Values.textOf(mount, "source").stream())
+        Set<String> sources = before.mounts().stream()
+                .filter(ServiceSpec.Mount::isClusterVolume)
+                .flatMap(mount -> mount.source().stream())
                 .collect(Collectors.toSet());
         return !sources.isEmpty()
                 && context.addresses(Kinds.VOLUME).stream()
                         .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
                                 || PlannedNode.valuesBefore(context, volume)
-                                        .flatMap(values -> Values.textOf(values, "group"))
+                                        .flatMap(values -> VolumeSpec.of(values).group())
                                         .filter(group -> sources.contains("group:" + group))
                                         .isPresent())
                         .anyMatch(volume -> switch (context.change(volume)) {
                             case Change.Delete _, Change.Replace _ -> true;
                             case Change.Update change ->
-                                Values.textOf(change.after(), "availability")
-                                        .orElse("drain")
-                                        .equals("drain");
+                                VolumeSpec.of(change.after()).mayBeDrained();
                             case Change.NoOp _, Change.Create _, Change.Forget _ -> false;
                         });
     }
@@ -200,7 +197,7 @@ final class ServiceForecast {
         if (isResumed(receivers)) {
             return holders.isEmpty() ? swarm.nodes().size() > 1 : differ(holders, receivers);
         }
-        if (ModeMapper.isGlobal(before) && ModeMapper.isGlobal(after)) {
+        if (before.mode().isGlobal() && after.mode().isGlobal()) {
             // The tasks of a global service never move, but one may end while another starts on a further node.
             return !hosts.containsAll(receivers) && hosts.stream().anyMatch(this::mayEndForGood);
         }
@@ -209,14 +206,14 @@ final class ServiceForecast {
         return differ(displacing, receivers)
                 || differ(displacing, receivers(former))
                 || differ(replacedOn(effects), receivers)
-                || (effects.contains(Effect.SCALE_DOWN) && ServiceUpdate.hasLastingTasks(after) && hosts.size() > 1);
+                || (effects.contains(Effect.SCALE_DOWN) && after.hasLastingTasks() && hosts.size() > 1);
     }
 
     /** Returns whether the plan gives tasks to a service that has none, because it was scaled to 0 or had no node. */
     private boolean isResumed(List<PlannedNode> receivers) {
         boolean idle = taskNodes.map(Set::isEmpty).orElse(hosts.isEmpty());
         return idle
-                && ServiceUpdate.hasLastingTasks(after)
+                && after.hasLastingTasks()
                 && !receivers.isEmpty()
                 && (update.deploys()
                         || receivers.stream()
@@ -239,7 +236,7 @@ final class ServiceForecast {
      */
     private List<PlannedNode> replacedOn(List<Effect> effects) {
         List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
-        List<PlannedNode> running = ModeMapper.isJob(before) ? holders : found.isEmpty() ? hosts : found;
+        List<PlannedNode> running = before.mode().isJob() ? holders : found.isEmpty() ? hosts : found;
         if (effects.contains(Effect.RESTART) || effects.contains(Effect.REPLACE)) {
             return running;
         }
@@ -247,7 +244,7 @@ final class ServiceForecast {
         return update.attributes().isEmpty()
                 ? List.of()
                 : running.stream()
-                        .filter(node -> OpaqueValues.containsUnknown(after.get("constraints"))
+                        .filter(node -> OpaqueValues.containsUnknown(after.rawConstraints())
                                 || !node.states().allMatch(exact::satisfiesConstraints))
                         .toList();
     }
@@ -266,7 +263,7 @@ final class ServiceForecast {
     /** Returns whether the plan deploys the service, or takes nodes from it, so that some task has no node. */
     private boolean isUnplaceable(List<Effect> effects) {
         if (update.after().isEmpty()
-                || !ServiceUpdate.hasLastingTasks(after)
+                || !after.hasLastingTasks()
                 || (!update.deploys() && effects.isEmpty())
                 || swarm.nodes().stream().noneMatch(node -> node.after().isPresent())) {
             return false;
@@ -282,8 +279,8 @@ final class ServiceForecast {
                     .mapToLong(next::capacityOf)
                     .sum();
         }
-        return ModeMapper.isGlobal(after)
+        return after.mode().isGlobal()
                 ? capacity == 0 && !hosts.isEmpty()
-                : capacity < ServiceUpdate.replicas(after).orElse(0L);
+                : capacity < after.knownReplicas().orElse(0L);
     }
 }

@@ -84,20 +84,28 @@ public record ServiceImpact(
                 .with("unplaceable", Values.bool(unplaceable));
     }
 
-    static ServiceImpact fromStored(Entries stored) {
-        List<String> effects = Values.textsOf(stored, "effects");
-        return new ServiceImpact(
-                Address.parse(Values.textOf(stored, "address").orElseThrow()),
-                Values.boolOf(stored, "managed").orElseThrow(),
-                Stream.of(Effect.values())
-                        .filter(effect -> effects.contains(effect.key()))
-                        .toList(),
-                Values.textsOf(stored, "attributes"),
-                Values.textsOf(stored, "volumes"),
-                Values.textsOf(stored, "left_behind"),
-                Values.textsOf(stored, "destroyed_hosts").stream()
-                        .map(Address::parse)
-                        .toList(),
-                Values.boolOf(stored, "unplaceable").orElseThrow());
+    /** The stored form, as {@link #toStored} writes it. */
+    record Stored(
+            String address,
+            boolean managed,
+            List<String> effects,
+            List<String> attributes,
+            List<String> volumes,
+            List<String> leftBehind,
+            List<String> destroyedHosts,
+            boolean unplaceable) {
+        ServiceImpact toImpact() {
+            return new ServiceImpact(
+                    Address.parse(address),
+                    managed,
+                    Stream.of(Effect.values())
+                            .filter(effect -> effects.contains(effect.key()))
+                            .toList(),
+                    attributes,
+                    volumes,
+                    leftBehind,
+                    destroyedHosts.stream().map(Address::parse).toList(),
+                    unplaceable);
+        }
     }
 }

@@ -5,13 +5,12 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.impact.ServiceImpact.Effect;
-import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.ServiceSchema;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What a plan's change of a service does to its tasks, wherever they run. Source: {@code IsTaskDirty} in SwarmKit's
@@ -21,23 +20,16 @@ import java.util.Set;
  * @param unfinished whether an earlier update has left tasks with an outdated spec
  */
 public record ServiceUpdate(Address address, Optional<Entries> before, Change change, boolean unfinished) {
-    /** The attributes outside the task template and the endpoint, which the swarm changes without touching tasks. */
-    private static final Set<String> LIVE_ATTRIBUTES = Set.of(
-            "replicas", "max_concurrent", "labels", "update", "rollback", "wait", "resolve_image", "registry_auth");
-
-    /** The attributes whose change alone replaces only the tasks on nodes that break the new constraints. */
-    private static final Set<String> PLACEMENT_ATTRIBUTES =
-            Set.of("constraints", "spread", "max_per_node", "platforms");
 
     /** Returns whether an update replaces every task. */
     public static boolean replacesTasks(Change.Update update) {
-        return !PLACEMENT_ATTRIBUTES.containsAll(taskAttributes(update));
+        return !taskAttributes(update).stream().allMatch(ServiceSchema::isPlacement);
     }
 
     private static List<String> taskAttributes(Change.Update update) {
         return update.differences().stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
-                .filter(attribute -> !LIVE_ATTRIBUTES.contains(attribute))
+                .filter(attribute -> !ServiceSchema.leavesTasksAlone(attribute))
                 .distinct()
                 .sorted()
                 .toList();
@@ -79,7 +71,7 @@ public record ServiceUpdate(Address address, Optional<Entries> before, Change ch
                 || (change instanceof Change.Update update
                         && (replacesTasks(update)
                                 || unfinished
-                                || ModeMapper.isJob(update.after())
+                                || ServiceSpec.of(update.after()).mode().isJob()
                                 || context.observed(address) instanceof Observed.Unreachable));
         if (restarts) {
             effects.add(Effect.RESTART);
@@ -87,23 +79,15 @@ public record ServiceUpdate(Address address, Optional<Entries> before, Change ch
             effects.add(Effect.RELOCATE);
         }
         if (deploys()
-                && after().filter(spec -> !ModeMapper.isGlobal(spec)
-                                && replicas(spec).orElse(0L)
-                                        < replicas(before.get()).orElse(0L))
+                && after().map(ServiceSpec::of)
+                        .filter(spec -> !spec.mode().isGlobal()
+                                && spec.knownReplicas().orElse(0L)
+                                        < ServiceSpec.of(before.get())
+                                                .knownReplicas()
+                                                .orElse(0L))
                         .isPresent()) {
             effects.add(Effect.SCALE_DOWN);
         }
         return effects;
-    }
-
-    /** Returns the number of replicas, or empty for a global service and for a number that is not known yet. */
-    static Optional<Long> replicas(Entries service) {
-        return Values.longOf(service, "replicas");
-    }
-
-    /** Returns whether a service is meant to keep any task running. */
-    static boolean hasLastingTasks(Entries service) {
-        return !ModeMapper.isJob(service)
-                && (ModeMapper.isGlobal(service) || replicas(service).orElse(1L) > 0);
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.swarm.impact;
 
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -16,8 +17,9 @@ import java.util.Optional;
  * @param complete false if the plan changes nodes but the swarm was not surveyed, so that other services may be affected
  */
 public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
-    private static final String SERVICES = "services";
-    private static final String COMPLETE = "services_complete";
+    private static final SpecReader<Stored> READER = SpecReader.of(Stored.class);
+
+    private record Stored(List<ServiceImpact.Stored> services, Optional<Boolean> servicesComplete) {}
 
     public SwarmImpact {
         services = List.copyOf(services);
@@ -42,20 +44,20 @@ public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
     public Entries toStored() {
         return Entries.NONE
                 .with(
-                        SERVICES,
+                        "services",
                         new Value.Items(services.stream()
                                 .<Value>map(ServiceImpact::toStored)
                                 .toList()))
-                .with(COMPLETE, Values.bool(complete));
+                .with("services_complete", Values.bool(complete));
     }
 
     /** Reads the impact from a plan's forecasts. Returns empty for a plan that has none, as those of format 2. */
     public static Optional<SwarmImpact> fromStored(Entries forecasts) {
-        return Values.boolOf(forecasts, COMPLETE)
+        Stored stored = READER.read(forecasts);
+        return stored.servicesComplete()
                 .map(complete -> new SwarmImpact(
-                        Values.itemsOf(forecasts, SERVICES).stream()
-                                .map(Entries.class::cast)
-                                .map(ServiceImpact::fromStored)
+                        stored.services().stream()
+                                .map(ServiceImpact.Stored::toImpact)
                                 .toList(),
                         complete));
     }

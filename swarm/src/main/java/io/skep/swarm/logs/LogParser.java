@@ -1,5 +1,7 @@
 package io.skep.swarm.logs;
 
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.LineAssembler;
 import io.skep.swarm.engineapi.MultiplexedStream;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
@@ -37,6 +39,15 @@ final class LogParser implements MultiplexedStream.FrameListener {
         this.framed = !tty;
         this.lineConsumer = lineConsumer;
         this.ttyAssembler = new LineAssembler((channel, text) -> lineConsumer.accept(parseMessage(channel, text)));
+    }
+
+    /** Returns the request for a service's logs in the form that this class parses. */
+    static ApiPath path(SwarmService service) {
+        return ApiPath.to("/services", service.id(), "logs")
+                .with("stdout", "1")
+                .with("stderr", "1")
+                .with("details", "1")
+                .with("timestamps", "1");
     }
 
     @Override
@@ -104,4 +115,12 @@ final class LogParser implements MultiplexedStream.FrameListener {
                 .map(detail -> detail.substring(TASK_ID_PREFIX.length()))
                 .findFirst();
     }
+
+    /**
+     * A line that a task printed, or a message from the engine about the log stream.
+     *
+     * @param timestamp the time the line was printed, or empty if it has no timestamp
+     * @param taskId the task ID, or an empty string for a message from the engine
+     */
+    record LogLine(Optional<Instant> timestamp, String taskId, Channel channel, String text) {}
 }

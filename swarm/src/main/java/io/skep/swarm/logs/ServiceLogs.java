@@ -4,17 +4,24 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
+import io.skep.swarm.logs.LogParser.LogLine;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.task.TaskListing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Streams the logs of a service's tasks through a manager. In follow mode, a lost connection is reported and the stream
@@ -23,6 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServiceLogs {
 
+    private static final Pattern INCOMPLETE = Pattern.compile("incomplete log stream.* reasons: (.*)");
+    private static final Pattern NODE = Pattern.compile("node (\\S+)");
     private static final Duration FOREVER = Duration.ofDays(3650);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final Duration OVERLAP = Duration.ofSeconds(10);
@@ -70,7 +79,7 @@ public final class ServiceLogs {
             Map<String, Instant> alreadyDelivered = Map.copyOf(lastDelivered);
             try {
                 EngineReader manager = findManager();
-                Optional<ObjectNode> service = manager.find(ApiPath.to("/services", request.service()));
+                Optional<SwarmService> service = SwarmService.find(manager, request.service());
                 if (service.isEmpty()) {
                     handleMissingService(firstAttempt);
                     return;
@@ -126,20 +135,13 @@ public final class ServiceLogs {
         listener.onNotice("the log stream was interrupted: " + reason + ". Reconnecting through any reachable manager");
     }
 
-    private void streamFrom(EngineReader manager, ObjectNode service, Map<String, Instant> alreadyDelivered)
+    private void streamFrom(EngineReader manager, SwarmService service, Map<String, Instant> alreadyDelivered)
             throws RemoteException, InterruptedException {
-        boolean tty = service.path("Spec")
-                .path("TaskTemplate")
-                .path("ContainerSpec")
-                .path("TTY")
-                .asBoolean(false);
-        TaskNames names = new TaskNames(context, manager);
-        LogParser parser = new LogParser(tty, line -> deliver(line, names, alreadyDelivered));
-        ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
-                .with("stdout", "1")
-                .with("stderr", "1")
-                .with("details", "1")
-                .with("timestamps", "1")
+        boolean tty = service.hasTty();
+        Map<String, String> names = new HashMap<>();
+        LogParser parser =
+                new LogParser(tty, line -> deliver(line, id -> nameOf(id, names, manager), alreadyDelivered));
+        ApiPath path = LogParser.path(service)
                 .with("follow", request.follow() ? "1" : "0")
                 .with("tail", newestTimestamp.isPresent() ? "all" : request.tail());
         Optional<Instant> since =
@@ -161,9 +163,9 @@ public final class ServiceLogs {
         }
     }
 
-    private void deliver(LogLine line, TaskNames names, Map<String, Instant> alreadyDelivered) {
+    private void deliver(LogLine line, UnaryOperator<String> names, Map<String, Instant> alreadyDelivered) {
         if (line.timestamp().isEmpty()) {
-            listener.onNotice(MissingLines.explain(line.text(), context));
+            listener.onNotice(explainMissingLines(line.text(), context));
             return;
         }
         Instant timestamp = line.timestamp().get();
@@ -176,7 +178,43 @@ public final class ServiceLogs {
             lastDelivered.put(streamKey, timestamp);
             newestTimestamp =
                     newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
-            listener.onLine(names.nameOf(line.taskId()), timestamp, line.channel() == Channel.ERR, line.text());
+            listener.onLine(names.apply(line.taskId()), timestamp, line.channel() == Channel.ERR, line.text());
         }
+    }
+
+    /** Rewrites a manager's message that the logs of some tasks are missing, with host names for node IDs. Any other message stays. */
+    static String explainMissingLines(String message, ReadContext context) {
+        Matcher incomplete = INCOMPLETE.matcher(message);
+        if (!incomplete.find()) {
+            return message;
+        }
+        String reason = NODE.matcher(incomplete.group(1))
+                .replaceAll(node -> Matcher.quoteReplacement(describeNode(node.group(1), context)));
+        return "some log lines are missing: " + reason + ". For details, run: skep status";
+    }
+
+    private static String describeNode(String id, ReadContext context) {
+        return context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream()
+                .findFirst()
+                .map(node -> "host " + node.label())
+                .orElse("node " + id);
+    }
+
+    /** Returns a name such as {@code web.2@delta}, or the ID if the manager no longer knows the task. A new ID costs one query. */
+    private String nameOf(String id, Map<String, String> known, EngineReader manager) {
+        try {
+            if (!known.containsKey(id)) {
+                TaskListing.read(context, manager)
+                        .tasks()
+                        .forEach(task -> known.put(task.id(), task.name() + "@" + task.hostName()));
+            }
+        } catch (RemoteException e) {
+            // A line labeled with an ID is better than no line. The next unknown task triggers another query.
+            System.getLogger(ServiceLogs.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Failed to list task names", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return known.computeIfAbsent(id, unknown -> unknown);
     }
 }

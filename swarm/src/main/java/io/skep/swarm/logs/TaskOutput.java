@@ -2,12 +2,12 @@ package io.skep.swarm.logs;
 
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the last lines that a task printed. */
 public final class TaskOutput {
@@ -22,13 +22,9 @@ public final class TaskOutput {
     private TaskOutput() {}
 
     /** Returns the task's last lines. Fails only if the stream breaks before any line was read. */
-    public static List<String> tail(EngineReader manager, ObjectNode service, String taskId)
+    public static List<String> tail(EngineReader manager, SwarmService service, String taskId)
             throws RemoteException, InterruptedException {
-        boolean tty = service.path("Spec")
-                .path("TaskTemplate")
-                .path("ContainerSpec")
-                .path("TTY")
-                .asBoolean(false);
+        boolean tty = service.hasTty();
         List<String> lines = new ArrayList<>();
         LogParser parser = new LogParser(tty, line -> {
             if (line.taskId().equals(taskId)) {
@@ -40,12 +36,7 @@ public final class TaskOutput {
                                 : "(a line of " + line.text().length() + " characters was omitted)");
             }
         });
-        ApiPath path = ApiPath.to("/services", service.path("ID").asString(""), "logs")
-                .with("stdout", "1")
-                .with("stderr", "1")
-                .with("details", "1")
-                .with("timestamps", "1")
-                .with("tail", Integer.toString(MAX_LINES));
+        ApiPath path = LogParser.path(service).with("tail", Integer.toString(MAX_LINES));
         try {
             manager.streamOutput(path, tty, TIMEOUT, parser);
         } catch (RemoteException failure) {

@@ -12,12 +12,14 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
@@ -26,23 +28,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code config_network} resource type: a config-only network on the engine of each listed host, which swarm
  * networks refer to with {@code config_from}. If it is changed outside skep on one host, it is recreated on that host.
  */
 public final class ConfigNetworkType implements ResourceType, Rehearsable {
+    static final String KIND = "config_network";
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
-                new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::normalize);
+                new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPool::normalize);
     }
 
     @Override
     public String kind() {
-        return "config_network";
+        return KIND;
     }
 
     @Override
@@ -58,7 +60,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
 
     @Override
     public Schema schema() {
-        return ConfigNetworkSchema.SCHEMA;
+        return ConfigNetworkSpec.SCHEMA;
     }
 
     @Override
@@ -69,10 +71,13 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
         TreeSet<Address> hosts = new TreeSet<>();
-        target.desired().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
-        target.stored().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
-        String name = Values.textOf(target.outputs(), "name")
-                .orElseGet(() -> ConfigNetworks.name(target.address(), target.spec()));
+        target.desired()
+                .ifPresent(spec -> hosts.addAll(ConfigNetworkSpec.of(spec).hosts()));
+        target.stored()
+                .ifPresent(spec -> hosts.addAll(ConfigNetworkSpec.of(spec).hosts()));
+        String name = ObjectOutputs.of(target.outputs())
+                .name()
+                .orElseGet(() -> ConfigNetworkSpec.of(target.spec()).dockerName(target.address()));
         List<Address> matchingHosts = new ArrayList<>();
         Optional<Entries> settings = Optional.empty();
         for (Address host : hosts) {
@@ -80,14 +85,14 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                 continue;
             }
             try {
-                Optional<ObjectNode> network = ConfigNetworks.find(HostEngines.reader(context, host), name);
+                Optional<SwarmNetwork> network = SwarmNetwork.local(HostEngines.reader(context, host), name);
                 Optional<String> foreignReason = network.flatMap(
-                        existing -> OwnerLabels.unmanagedReason(existing.path("Labels"), context.ownership()));
+                        existing -> OwnerLabels.unmanagedReason(existing.labels(), context.ownership()));
                 if (foreignReason.isPresent()) {
                     return new Observed.Foreign(
                             "network " + name + " exists on " + host.label() + ", but " + foreignReason.get());
                 }
-                Optional<Entries> hostSettings = network.map(ConfigNetworks::observedValues);
+                Optional<Entries> hostSettings = network.map(SwarmNetwork::json).map(ConfigNetworks::observedValues);
                 settings = settings.or(() -> hostSettings);
                 if (hostSettings.isPresent() && hostSettings.equals(settings)) {
                     matchingHosts.add(host);
@@ -99,15 +104,15 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         return settings.isEmpty()
                 ? new Observed.Absent()
                 : new Observed.Present(
-                        settings.get().with(ConfigNetworkSchema.HOSTS, ConfigNetworks.toHostsValue(matchingHosts)),
+                        settings.get().with(ConfigNetworkSpec.HOSTS, ConfigNetworks.toHostsValue(matchingHosts)),
                         Entries.NONE.with("name", Values.text(name)));
     }
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
-                || (ConfigNetworks.hosts(resource.spec()).contains(dependency.host())
-                        && List.of("host", "engine").contains(dependency.kind())));
+                || (ConfigNetworkSpec.of(resource.spec()).hosts().contains(dependency.host())
+                        && List.of(Kinds.HOST, Kinds.ENGINE).contains(dependency.kind())));
     }
 
     @Override
@@ -130,25 +135,28 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
 
     private static List<Step> createSteps(Address address, Entries spec) {
         List<Step> steps = new ArrayList<>();
-        ConfigNetworks.hosts(spec).forEach(host -> steps.add(new CreateConfigNetwork(address, host.toString(), spec)));
+        ConfigNetworkSpec.of(spec)
+                .hosts()
+                .forEach(host -> steps.add(new CreateConfigNetwork(address, host.toString(), spec)));
         return steps;
     }
 
     /** Returns the steps that remove the network from its hosts, skipping hosts that are being destroyed. */
     private static List<Step> removeSteps(Address address, Entries spec, PlanContext plan) {
         List<Step> steps = new ArrayList<>();
-        for (Address host : ConfigNetworks.hosts(spec)) {
+        for (Address host : ConfigNetworkSpec.of(spec).hosts()) {
             if (!(plan.change(host) instanceof Change.Delete)) {
-                steps.add(new RemoveConfigNetwork(address, host.toString(), ConfigNetworks.name(address, spec)));
+                steps.add(new RemoveConfigNetwork(
+                        address, host.toString(), ConfigNetworkSpec.of(spec).dockerName(address)));
             }
         }
         return steps;
     }
 
     private static Entries withDroppedHosts(Entries before, Entries after) {
-        List<Address> dropped = new ArrayList<>(ConfigNetworks.hosts(before));
-        dropped.removeAll(ConfigNetworks.hosts(after));
-        return before.with(ConfigNetworkSchema.HOSTS, ConfigNetworks.toHostsValue(dropped));
+        List<Address> dropped = new ArrayList<>(ConfigNetworkSpec.of(before).hosts());
+        dropped.removeAll(ConfigNetworkSpec.of(after).hosts());
+        return before.with(ConfigNetworkSpec.HOSTS, ConfigNetworks.toHostsValue(dropped));
     }
 
     @Override

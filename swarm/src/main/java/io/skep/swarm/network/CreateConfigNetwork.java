@@ -28,18 +28,18 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
 
     @Override
     public String title() {
-        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + target().label();
+        return "Create config network " + ConfigNetworkSpec.of(spec).dockerName(address) + " on " + target().label();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        String name = ConfigNetworks.name(address, desired);
+        String name = ConfigNetworkSpec.of(desired).dockerName(address);
         EngineApi engine = HostEngines.api(context, target());
         ObjectNode request = ConfigNetworks.createRequest(address, desired, context.ownership());
-        Optional<ObjectNode> existing = ConfigNetworks.find(engine, name);
+        Optional<SwarmNetwork> existing = SwarmNetwork.local(engine, name);
         Optional<String> foreignReason =
-                existing.flatMap(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership()));
+                existing.flatMap(network -> OwnerLabels.unmanagedReason(network.labels(), context.ownership()));
         if (foreignReason.isPresent()) {
             throw new RemoteException(
                     target().label() + ": network " + name + " already exists, but "
@@ -48,11 +48,11 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
                     false);
         }
         boolean upToDate = existing.filter(network ->
-                        ConfigNetworks.observedValues(network).equals(ConfigNetworks.observedValues(request)))
+                        ConfigNetworks.observedValues(network.json()).equals(ConfigNetworks.observedValues(request)))
                 .isPresent();
         if (!upToDate) {
             if (existing.isPresent()) {
-                engine.delete(ApiPath.to("/networks", Networks.id(existing.get())));
+                engine.delete(existing.get().apiPath());
             }
             engine.post(ApiPath.to("/networks/create"), request);
         }

@@ -2,14 +2,11 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -24,58 +21,53 @@ import tools.jackson.databind.node.ObjectNode;
  * Creates a network unless a managed one already exists. The name gets a suffix if a deposed network still uses the
  * plain name.
  */
-public record CreateNetwork(Address address, Entries spec) implements Step {
+public record CreateNetwork(Address address, Entries spec) implements ObjectStep {
 
     private static final int SUFFIX_LENGTH = 8;
     private static final Duration ALLOCATION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     @Override
-    public Address target() {
-        return address;
-    }
-
-    @Override
     public String title() {
-        return "Create network " + ObjectNames.dockerName(address);
+        return "Create network " + dockerName();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        if (Values.boolOf(desired, "ingress").orElse(false)) {
-            Ingress.removeDefault(context, address);
+        if (NetworkSpec.of(desired).ingress()) {
+            removeDefaultIngress(context);
         }
         return Managers.execute(context, manager -> create(manager, context, desired));
     }
 
     private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
-        RefreshTarget lookupTarget =
-                new RefreshTarget(address, Optional.empty(), Optional.empty(), context.outputs(address));
-        Optional<ObjectNode> existing = Networks.find(manager, context, lookupTarget);
+        Entries stored = context.outputs(address);
+        Optional<SwarmNetwork> existing = Networks.find(manager, context, address, stored);
         if (existing.isEmpty()) {
             ObjectNode request = NetworkDocument.createRequest(address, desired, context.ownership());
-            if (NetworkDocument.find(manager, ObjectNames.dockerName(address)).isPresent()) {
+            if (SwarmNetwork.named(manager, dockerName()).isPresent()) {
                 request.put("Name", suffixedName(request));
             }
             manager.post(ApiPath.to("/networks/create"), request);
-            existing = Networks.find(manager, context, lookupTarget);
+            existing = Networks.find(manager, context, address, stored);
         }
-        ObjectNode network = existing.orElseThrow(() -> new RemoteException(
-                manager.host() + ": network " + ObjectNames.dockerName(address) + " was not found after it was created",
-                true));
-        Optional<String> foreignReason = isOwnUnlabeledNetwork(desired, network)
-                ? Optional.empty()
-                : Networks.foreignReason(context, address, context.outputs(address), network);
+        SwarmNetwork network = existing.orElseThrow(() -> new RemoteException(
+                manager.host() + ": network " + dockerName() + " was not found after it was created", true));
+        // No other tool can have created it, because skep refuses to apply a plan if an unmanaged network has the name.
+        boolean isOwnUnlabeled = network.cannotBeLabeled()
+                && NetworkSpec.of(desired).configFrom().equals(Optional.of(network.configFrom()));
+        Optional<String> foreignReason =
+                isOwnUnlabeled ? Optional.empty() : Networks.foreignReason(context, address, stored, network);
         if (foreignReason.isPresent()) {
             throw new RemoteException(
-                    "Network " + ObjectNames.dockerName(address) + " already exists in the swarm, but "
+                    "Network " + dockerName() + " already exists in the swarm, but "
                             + foreignReason.get() + ". Choose a different name, or remove it with `docker network rm "
-                            + ObjectNames.dockerName(address) + "`",
+                            + dockerName() + "`",
                     false);
         }
-        return NetworkDocument.managedOutputs(awaitAllocation(manager, context, network), Entries.NONE);
+        return awaitAllocation(manager, context, network).managedOutputs();
     }
 
     /**
@@ -83,35 +75,24 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
      * a network first and allocates addresses later. It reports a failed allocation only in its log, and the network
      * never gets a driver.
      */
-    private ObjectNode awaitAllocation(EngineApi manager, ApplyContext context, ObjectNode created)
+    private SwarmNetwork awaitAllocation(EngineApi manager, ApplyContext context, SwarmNetwork created)
             throws RemoteException, InterruptedException {
-        ApiPath path = ApiPath.to("/networks", created.path("Id").asString(""));
+        ApiPath path = created.apiPath();
         Backoff backoff = context.backoff(ALLOCATION_TIMEOUT, POLL_INTERVAL);
-        ObjectNode network = created;
-        while (network.path("Driver").asString("").isEmpty()) {
+        SwarmNetwork network = created;
+        while (!network.isAllocated()) {
             if (!backoff.awaitNext()) {
                 manager.delete(path);
                 throw new RemoteException(
-                        "The swarm did not allocate addresses for network " + ObjectNames.dockerName(address)
+                        "The swarm did not allocate addresses for network " + dockerName()
                                 + ", so skep removed the network. Its subnet may already be in use."
                                 + " Docker Engine 28.5 also does not accept IPv6 subnets."
                                 + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }
-            network = manager.getObject(path);
+            network = new SwarmNetwork(manager.getObject(path));
         }
         return network;
-    }
-
-    /**
-     * Returns whether a network is the unlabeled {@code config_from} network that this step creates. No other tool can
-     * have created it, because skep refuses to apply a plan if an unmanaged network has the name.
-     */
-    private static boolean isOwnUnlabeledNetwork(Entries desired, ObjectNode network) {
-        return NetworkDocument.usesConfigFrom(desired)
-                && OwnerLabels.hasNoOwner(network.path("Labels"))
-                && Values.textOf(desired, NetworkDocument.CONFIG_FROM)
-                        .equals(Optional.of(NetworkDocument.configFrom(network)));
     }
 
     /**
@@ -120,6 +101,32 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
      */
     private String suffixedName(ObjectNode request) {
         String digest = Sha256.hex(EngineJson.write(request).getBytes(StandardCharsets.UTF_8));
-        return ObjectNames.dockerName(address) + "-" + digest.substring(0, SUFFIX_LENGTH);
+        return dockerName() + "-" + digest.substring(0, SUFFIX_LENGTH);
+    }
+
+    /**
+     * Removes the default ingress network, if it exists, so that a custom one can be created. The engine allows this
+     * only while no service publishes a port through the routing mesh.
+     */
+    private void removeDefaultIngress(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> removedId = Managers.execute(context, manager -> {
+            Optional<SwarmNetwork> existing = SwarmNetwork.ingress(manager);
+            if (existing.isEmpty()
+                    || OwnerLabels.address(existing.get().labels()).equals(address.toString())) {
+                return Optional.empty();
+            }
+            if (!OwnerLabels.address(existing.get().labels()).isEmpty()) {
+                throw new RemoteException(
+                        "Network " + existing.get().name()
+                                + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from "
+                                + address,
+                        false);
+            }
+            NetworkRemover.delete(manager, existing.get().id(), true);
+            return Optional.of(existing.get().id());
+        });
+        if (removedId.isPresent()) {
+            NetworkRemover.awaitRemovalOnNodes(context, "ingress", removedId.get());
+        }
     }
 }

@@ -1,23 +1,23 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,19 +27,14 @@ import tools.jackson.databind.node.ObjectNode;
  * steps have attached the services to the current network, so any two tasks share a network at all times. A service
  * that those steps did not attach is attached here.
  */
-public record LeaveDeposedNetwork(Address address) implements Step {
+public record LeaveDeposedNetwork(Address address) implements ObjectStep {
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final String SERVICES = "/services";
 
     @Override
-    public Address target() {
-        return address;
-    }
-
-    @Override
     public String title() {
-        return "Detach services from network " + ObjectNames.dockerName(address);
+        return "Detach services from network " + dockerName();
     }
 
     @Override
@@ -47,13 +42,16 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        String currentId = RemoveDeposedNetwork.currentId(context, address);
+        String currentId = ObjectOutputs.storedId(context, address)
+                .orElseThrow(() -> new RemoteException(
+                        "Cannot determine which network of " + address + " to keep, because the state has no ID for it",
+                        false));
         List<String> updatingServices =
                 Managers.execute(context, manager -> detachServices(manager, context, currentId));
         for (String service : updatingServices) {
             context.poll(
                     TIMEOUT,
-                    "A service did not detach from network " + ObjectNames.dockerName(address),
+                    "A service did not detach from network " + dockerName(),
                     () -> Managers.executeOnce(context, manager -> checkUpdateCompleted(manager, service)));
         }
         return Entries.NONE;
@@ -61,32 +59,24 @@ public record LeaveDeposedNetwork(Address address) implements Step {
 
     private List<String> detachServices(EngineApi manager, ApplyContext context, String currentId)
             throws RemoteException, InterruptedException {
-        Set<String> deposedIds = new HashSet<>();
-        for (ObjectNode network : Networks.findAll(manager, context, address)) {
-            if (!Networks.id(network).equals(currentId)) {
-                deposedIds.add(Networks.id(network));
-            }
-        }
+        Set<String> deposedIds = Networks.findAll(manager, context, address).stream()
+                .map(SwarmNetwork::id)
+                .filter(id -> !id.equals(currentId))
+                .collect(Collectors.toSet());
         List<String> updatingServices = new ArrayList<>();
-        for (ObjectNode service : manager.list(ApiPath.to(SERVICES))) {
-            JsonNode labels = service.path("Spec").path("Labels");
-            String id = service.path("ID").asString("");
-            boolean managed =
-                    OwnerLabels.unmanagedReason(labels, context.ownership()).isEmpty();
+        for (SwarmService service : SwarmService.list(manager)) {
+            String id = service.id();
+            boolean managed = service.isLabeledBy(context.ownership());
             boolean updated = managed
                     && manager.updateSpec(
                             ApiPath.to(SERVICES, id),
                             ApiPath.to(SERVICES, id, "update"),
                             spec -> moveToCurrentNetwork(spec, deposedIds, currentId));
-            if (updated || (managed && isUpdating(service))) {
+            if (updated || (managed && service.updateState().equals("updating"))) {
                 updatingServices.add(id);
             }
         }
         return updatingServices;
-    }
-
-    private static boolean isUpdating(JsonNode service) {
-        return service.path("UpdateStatus").path("State").asString("").equals("updating");
     }
 
     private static ObjectNode moveToCurrentNetwork(ObjectNode spec, Set<String> deposedIds, String currentId) {
@@ -115,21 +105,16 @@ public record LeaveDeposedNetwork(Address address) implements Step {
 
     private Optional<Boolean> checkUpdateCompleted(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = manager.find(ApiPath.to(SERVICES, id));
-        JsonNode status =
-                service.isEmpty() ? EngineJson.object() : service.get().path("UpdateStatus");
-        String state = status.path("State").asString("completed");
-        if (state.equals("updating")) {
-            return Optional.empty();
-        } else if (state.equals("completed")) {
-            return Optional.of(true);
-        }
-        throw new RemoteException(
-                "Service "
-                        + service.map(found -> found.path("Spec").path("Name").asString(""))
-                                .orElse(id) + " did not detach from the deposed network "
-                        + ObjectNames.dockerName(address) + ". Its update state is " + state + ": "
-                        + status.path("Message").asString(""),
-                false);
+        Optional<SwarmService> service = SwarmService.find(manager, id);
+        return switch (service.map(SwarmService::updateState).orElse("")) {
+            case "updating" -> Optional.empty();
+            case "", "completed" -> Optional.of(true);
+            case String state ->
+                throw new RemoteException(
+                        "Service " + service.get().name() + " did not detach from the deposed network " + dockerName()
+                                + ". Its update state is " + state + ": "
+                                + service.get().updateMessage(),
+                        false);
+        };
     }
 }

@@ -2,7 +2,6 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.net.Cidr;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -10,10 +9,9 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.UnsupportedFields;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.EngineReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +33,6 @@ public final class NetworkImporter {
 
     private NetworkImporter() {}
 
-    /** Returns all swarm-scoped networks except the ingress network, regardless of who created them. */
-    public static List<ObjectNode> list(EngineReader manager) throws RemoteException, InterruptedException {
-        return manager.list(ApiPath.to("/networks")).stream()
-                .filter(network -> network.path("Scope").asString("").equals("swarm"))
-                .filter(network -> !network.path("Ingress").asBoolean(false))
-                .toList();
-    }
-
     /**
      * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
      * is recreated. A stack's network is the exception: its Compose file names no subnet, and could not take the
@@ -50,33 +40,33 @@ public final class NetworkImporter {
      *
      * @param cluster the swarm's document, which has its address pools
      */
-    public static AdoptedResource toResource(ObjectNode network, JsonNode cluster) {
-        Address address = Address.of(Kinds.NETWORK, Networks.name(network));
-        Entries observed = NetworkDocument.observedValues(network);
-        Entries body = NON_DEFAULT_VALUES.filter(NetworkSchema.SCHEMA, observed);
-        if (defaultGateway(body).equals(Values.textOf(body, "gateway"))) {
+    public static AdoptedResource toResource(SwarmNetwork network, JsonNode cluster) {
+        Address address = Address.of(Kinds.NETWORK, network.name());
+        Entries observed = NetworkDocument.observedValues(network.json());
+        Entries body = NON_DEFAULT_VALUES.filter(NetworkSpec.SCHEMA, observed);
+        Optional<AddressPool> only =
+                Optional.of(AddressPool.of(body)).filter(all -> all.size() == 1).map(List::getFirst);
+        if (only.flatMap(NetworkImporter::defaultGateway).equals(only.flatMap(AddressPool::gateway))) {
             body = body.with("gateway", Value.NOTHING);
         }
-        if (network.path("Labels").has("com.docker.stack.namespace") && isAllocated(body, cluster)) {
+        if (network.labels().has("com.docker.stack.namespace") && isAllocated(body, cluster)) {
             body = body.with("subnet", Value.NOTHING);
         }
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
-                settings(network),
+                settings(network.json()),
                 settings(NetworkDocument.createRequest(address, observed, new Ownership("", ""))),
                 IGNORED_PATHS));
-        Entries desired = NetworkDocument.normalize(NonDefaultValues.withDefaults(NetworkSchema.SCHEMA, body));
-        unsupported.addAll(UnsupportedFields.describeDifferences(NetworkSchema.SCHEMA, desired, observed));
-        return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsupported);
+        Entries desired = NetworkDocument.normalize(NonDefaultValues.withDefaults(NetworkSpec.SCHEMA, body));
+        unsupported.addAll(UnsupportedFields.describeDifferences(NetworkSpec.SCHEMA, desired, observed));
+        return new AdoptedResource(address, NetworkSpec.SCHEMA, body, network.id(), unsupported);
     }
 
     /** Returns whether the network's only address setting is a subnet such as the swarm allocates. */
     private static boolean isAllocated(Entries body, JsonNode cluster) {
-        List<String> pools = cluster.path("DefaultAddrPool")
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
+        List<String> pools = ObservedValues.texts(cluster.path("DefaultAddrPool"));
         return Stream.of("gateway", "ip_range", "pool").allMatch(key -> body.get(key) instanceof Value.Nothing)
-                && Values.textOf(body, "subnet")
+                && NetworkSpec.of(body)
+                        .subnet()
                         .flatMap(Cidr::parse)
                         .filter(subnet -> subnet.prefixLength()
                                 == cluster.path("SubnetSize").asInt(24))
@@ -88,13 +78,13 @@ public final class NetworkImporter {
     }
 
     /** Returns the first address of the subnet, which the engine uses as the default gateway. */
-    private static Optional<String> defaultGateway(Entries body) {
-        return Values.textOf(body, "subnet")
+    private static Optional<String> defaultGateway(AddressPool pool) {
+        return pool.subnet()
                 .filter(subnet -> subnet.matches("[\\d.]+\\.0/\\d+"))
                 .map(subnet -> subnet.replaceFirst("\\.0/\\d+$", ".1"));
     }
 
-    private static ObjectNode settings(ObjectNode network) {
+    private static ObjectNode settings(JsonNode network) {
         ObjectNode settings = EngineJson.object();
         for (String field : List.of("IPAM", "Options", "ConfigFrom")) {
             if (network.has(field)) {

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Removes the networks of a resource once no task uses them, and waits until they are gone from every reachable node.
@@ -31,10 +31,9 @@ final class NetworkRemover {
      * The timeout for removing a network that services were just detached from. It is long because their rolling
      * updates may be slow.
      */
-    private static final Pattern SERVICE_ID = Pattern.compile("(?:by|because) service (\\w+)");
-
     private static final Duration ROLLING_UPDATE_TIMEOUT = Duration.ofHours(1);
 
+    private static final Pattern SERVICE_ID = Pattern.compile("(?:by|because) service (\\w+)");
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(30);
 
     private NetworkRemover() {}
@@ -67,28 +66,20 @@ final class NetworkRemover {
                 timeout,
                 "Network " + name + " could not be removed",
                 () -> Optional.of(Managers.executeOnce(context, manager -> {
-                    removed.addAll(deleteMatching(
-                            manager, Networks.findAll(manager, context, address), shouldRemove, detached));
+                    List<String> ids = Networks.findAll(manager, context, address).stream()
+                            .map(SwarmNetwork::id)
+                            .filter(shouldRemove)
+                            .toList();
+                    for (String id : ids) {
+                        delete(manager, id, detached);
+                    }
+                    removed.addAll(ids);
                     return true;
                 })));
         for (String id : removed) {
             awaitRemovalOnNodes(context, name, id);
         }
         return Entries.NONE;
-    }
-
-    private static List<String> deleteMatching(
-            EngineApi manager, List<ObjectNode> networks, Predicate<String> shouldRemove, boolean detached)
-            throws RemoteException, InterruptedException {
-        List<String> removed = new ArrayList<>();
-        for (ObjectNode network : networks) {
-            String id = Networks.id(network);
-            if (shouldRemove.test(id)) {
-                delete(manager, id, detached);
-                removed.add(id);
-            }
-        }
-        return removed;
     }
 
     /** Deletes a network. {@code detached} says that no service is about to leave it. */
@@ -113,8 +104,8 @@ final class NetworkRemover {
         if (!service.find()) {
             return inUse ? new RemoteException(ErrorText.of(error), true, error) : error;
         }
-        String name = manager.find(ApiPath.to("/services", service.group(1)))
-                .map(found -> found.at("/Spec/Name").asString(""))
+        String name = SwarmService.find(manager, service.group(1))
+                .map(SwarmService::name)
                 .orElse(service.group(1));
         return new RemoteException(ErrorText.of(error).replace(service.group(1), name), inUse && !detached, error);
     }
@@ -135,8 +126,7 @@ final class NetworkRemover {
             context.poll(
                     NODE_TIMEOUT,
                     node.label() + ": the network still exists",
-                    () -> HostEngines.reader(context, node)
-                                    .find(ApiPath.to("/networks", id))
+                    () -> SwarmNetwork.find(HostEngines.reader(context, node), id)
                                     .isPresent()
                             ? Optional.empty()
                             : Optional.of(true));

@@ -1,15 +1,23 @@
 package io.skep.swarm.network;
 
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fields of a network, except for its address pools, which {@link AddressPools} reads. A field that is unknown until
+ * The fields of a network, except for its address pools, which {@link AddressPool} reads. A field that is unknown until
  * apply has its default. A {@code raw} component holds a field as it is.
  */
 public record NetworkSpec(
@@ -26,9 +34,49 @@ public record NetworkSpec(
         Optional<String> configFrom,
         @Named("driver") Value rawDriver,
         @Named("options") Entries rawOptions,
-        @Named("config_from") Value rawConfigFrom) {
+        @Named("config_from") Value rawConfigFrom,
+        @Named("pool") List<Entries> poolBlocks) {
 
-    private static final SpecReader<NetworkSpec> READER = SpecReader.of(NetworkSpec.class, NetworkSchema.SCHEMA);
+    private static final Type TEXT = new Type.Text();
+    private static final Type OPTIONS = new Type.MapOf(TEXT, true);
+    static final String GATEWAY_DESCRIPTION = "The gateway address of the subnet.";
+    static final String IP_RANGE_DESCRIPTION = "The range within the subnet from which container IPs are allocated.";
+
+    static final Schema POOL = Schema.of(
+            required("subnet", TEXT, "The subnet, such as 10.7.0.0/24.").replacing(),
+            optional("gateway", TEXT, GATEWAY_DESCRIPTION).replacing(),
+            optional("ip_range", TEXT, IP_RANGE_DESCRIPTION).replacing());
+
+    /** The engine cannot update a network, so every attribute forces replacement. */
+    static final Schema SCHEMA = Schema.of(
+                    replacingWithDefault("driver", TEXT, Values.text("overlay"), "The network driver."),
+                    optional("subnet", TEXT, "The subnet, such as 10.7.0.0/24. Default: allocated by the swarm.")
+                            .replacing(),
+                    optional("gateway", TEXT, GATEWAY_DESCRIPTION).replacing(),
+                    optional("ip_range", TEXT, IP_RANGE_DESCRIPTION).replacing(),
+                    optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
+                            .replacing(),
+                    replacingWithDefault("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver."),
+                    replacingWithDefault("options", OPTIONS, Entries.NONE, "Options of the network driver."),
+                    optional("mtu", new Type.Number(true), "The MTU in bytes.").replacing(),
+                    flag("attachable", "Whether standalone containers can attach to the network."),
+                    flag("internal", "Whether to restrict external access to the network."),
+                    flag("encrypted", "Whether traffic between nodes is encrypted."),
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
+                    optional(
+                                    "ingress",
+                                    new Type.Bool(),
+                                    "Whether this is the ingress (routing mesh) network. A swarm has only one.")
+                            .replacing(),
+                    optional(
+                                    "config_from",
+                                    TEXT,
+                                    "The config-only network that holds each node's settings: config_network.NAME.name.")
+                            .replacing(),
+                    replacingWithDefault("labels", OPTIONS, Entries.NONE, "Labels of the network."))
+            .withBlock("pool", false, true, POOL);
+
+    private static final SpecReader<NetworkSpec> READER = SpecReader.of(NetworkSpec.class, SCHEMA);
 
     public static NetworkSpec of(Entries spec) {
         return READER.read(spec);
@@ -47,5 +95,13 @@ public record NetworkSpec(
     /** Returns whether {@code config_from} is set, even if its value is not known yet. */
     public boolean usesConfigFrom() {
         return !(rawConfigFrom instanceof Value.Nothing);
+    }
+
+    private static Attribute flag(String name, String description) {
+        return replacingWithDefault(name, new Type.Bool(), Values.bool(false), description);
+    }
+
+    private static Attribute replacingWithDefault(String name, Type type, Value defaultValue, String description) {
+        return defaulted(name, type, defaultValue, description).replacing();
     }
 }

@@ -3,38 +3,29 @@ package io.skep.swarm.network;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Capabilities.Importing;
-import io.skep.plans.core.model.Capabilities.Listing;
-import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.schema.Schema;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.OwnedObjects;
+import io.skep.swarm.object.SwarmObjectType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code network} resource type: a swarm-scoped network that services on all nodes share.
@@ -42,18 +33,15 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The engine cannot update a network, so every change replaces it. If both networks can exist at once, the new one
  * is created first, services are attached to both while they move, and the deposed network is removed last.
  */
-public final class NetworkType implements ResourceType, Listing, Importing, Naming, Rehearsable {
+public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements Importing, Rehearsable {
 
-    static final String ID = "network_id";
+    public NetworkType() {
+        super(Kinds.NETWORK, NetworkSpec.SCHEMA, SwarmNetwork.ID);
+    }
 
     /** Returns the block type for {@code network "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkValidator(), NetworkDocument::normalize);
-    }
-
-    @Override
-    public String kind() {
-        return "network";
     }
 
     @Override
@@ -72,9 +60,8 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
         if (copy.simulated()) {
             return spec;
         }
-        boolean isOverlay = Values.textOf(spec, "driver").orElse("overlay").equals("overlay")
-                && spec.get("config_from") instanceof Value.Nothing;
-        Entries overlay = isOverlay
+        NetworkSpec network = NetworkSpec.of(spec);
+        Entries overlay = network.isOverlay() && !network.usesConfigFrom()
                 ? spec
                 : copy.remove(
                                 spec,
@@ -85,7 +72,7 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
                                 "ipam_driver",
                                 "ipam_options")
                         .with("driver", Values.text("overlay"));
-        if (Values.boolOf(overlay, "encrypted").orElse(false)) {
+        if (network.encrypted()) {
             copy.note("Overlay traffic is not encrypted, because that depends on this machine's kernel.");
             return overlay.with("encrypted", Values.bool(false));
         }
@@ -98,59 +85,40 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
     }
 
     @Override
-    public Schema schema() {
-        return NetworkSchema.SCHEMA;
+    protected List<SwarmNetwork> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return SwarmNetwork.list(manager);
     }
 
     @Override
-    public List<String> outputNames() {
-        return List.of(ID, "name");
+    protected Optional<SwarmNetwork> find(EngineReader manager, ReadContext context, RefreshTarget target)
+            throws RemoteException, InterruptedException {
+        return Networks.find(manager, context, target.address(), target.outputs());
     }
 
     @Override
-    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        return Managers.read(context, manager -> toObserved(context, target, Networks.find(manager, context, target)));
+    protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmNetwork network) {
+        return NetworkDocument.observedValues(network.json());
     }
 
-    private static Observed toObserved(ReadContext context, RefreshTarget target, Optional<ObjectNode> network) {
-        if (network.isEmpty()) {
-            return new Observed.Absent();
-        }
-        Optional<String> foreignReason =
-                Networks.foreignReason(context, target.address(), target.outputs(), network.get());
-        return foreignReason.isPresent()
-                ? new Observed.Foreign(
-                        "network " + ObjectNames.dockerName(target.address()) + " exists, but " + foreignReason.get())
-                : new Observed.Present(
-                        NetworkDocument.observedValues(network.get()),
-                        NetworkDocument.managedOutputs(network.get(), target.outputs()));
+    @Override
+    protected Entries outputs(SwarmNetwork network) {
+        return network.managedOutputs();
+    }
+
+    @Override
+    protected Optional<String> foreignReason(ReadContext context, RefreshTarget target, SwarmNetwork network) {
+        return Networks.foreignReason(context, target.address(), target.outputs(), network);
+    }
+
+    @Override
+    protected String describeConflict(Address address, SwarmNetwork network, String reason) {
+        return "network " + ObjectNames.dockerName(address) + " exists, but " + reason;
     }
 
     @Override
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
-        return Optional.of(AdoptionCheck.readForImport(
-                this,
-                context,
-                target,
-                id,
-                ID,
-                (manager, name) -> NetworkDocument.find(manager, name)
-                        .map(network -> network.path("Id").asString(""))));
-    }
-
-    @Override
-    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
-        return AdoptionCheck.moveRefusal(from, to);
-    }
-
-    @Override
-    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
-        return OwnedObjects.list(
-                context,
-                ApiPath.to("/networks"),
-                network -> OwnerLabels.toOwnedResource(
-                        network.path("Labels"), context.ownership(), kind(), NetworkDocument.outputs(network)));
+        return Optional.of(importByName(context, target, id, SwarmNetwork::named));
     }
 
     /**
@@ -164,15 +132,15 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
 
     @Override
     public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
-        if (Values.boolOf(after, "ingress").orElse(false)
-                || Values.boolOf(before, "ingress").orElse(false)) {
+        List<NetworkSpec> both = List.of(NetworkSpec.of(before), NetworkSpec.of(after));
+        if (both.stream().anyMatch(NetworkSpec::ingress)) {
             return Optional.of("a swarm can have only one ingress network");
         }
-        if (NetworkDocument.usesConfigFrom(after) || NetworkDocument.usesConfigFrom(before)) {
+        if (both.stream().anyMatch(NetworkSpec::usesConfigFrom)) {
             return Optional.of("a network with config_from can be identified only by its name");
         }
-        for (Cidr desired : AddressPools.subnets(after)) {
-            for (Cidr existing : AddressPools.subnets(before)) {
+        for (Cidr desired : AddressPool.subnets(AddressPool.of(after))) {
+            for (Cidr existing : AddressPool.subnets(AddressPool.of(before))) {
                 if (desired.overlaps(existing)) {
                     return Optional.of("both networks would use the subnet " + desired);
                 }
@@ -184,9 +152,8 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
-                || (dependency.kind().equals("config_network")
-                        && Values.textOf(resource.spec(), NetworkDocument.CONFIG_FROM)
-                                .isPresent()));
+                || (dependency.is(ConfigNetworkType.KIND)
+                        && NetworkSpec.of(resource.spec()).configFrom().isPresent()));
     }
 
     @Override
@@ -202,10 +169,7 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return removeSteps(delete, context);
-    }
 
-    private static List<Step> removeSteps(Change.Delete delete, PlanContext context) {
         Address address = delete.address();
         boolean hasSuccessor = switch (context.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
@@ -224,9 +188,9 @@ public final class NetworkType implements ResourceType, Listing, Importing, Nami
             // to move to.
             return List.of(new RemoveDeposedNetwork(address));
         }
-        boolean wasIngress = Values.boolOf(delete.before(), "ingress").orElse(false);
+        boolean wasIngress = NetworkSpec.of(delete.before()).ingress();
         boolean replacedByIngress = context.change(address) instanceof Change.Replace replace
-                && Values.boolOf(replace.after(), "ingress").orElse(false);
+                && NetworkSpec.of(replace.after()).ingress();
         return wasIngress && !replacedByIngress
                 ? List.of(new RemoveNetwork(address), new RestoreIngress(address))
                 : List.of(new RemoveNetwork(address));

@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ClusterBlock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             "subnet",
             "gateway",
             "ip_range",
-            AddressPools.BLOCK,
+            AddressPool.BLOCK,
             "ipam_driver",
             "ipam_options",
             "options",
@@ -39,42 +40,42 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     @Override
     public void accept(EvaluatedBlock block) {
         Entries body = block.body();
-        boolean hasPoolBlocks = !Values.itemsOf(body, AddressPools.BLOCK).isEmpty();
-        if (hasPoolBlocks && Values.textOf(body, "subnet").isPresent()) {
+        NetworkSpec spec = NetworkSpec.of(body);
+        boolean hasPoolBlocks = !spec.poolBlocks().isEmpty();
+        if (hasPoolBlocks && spec.subnet().isPresent()) {
             reportError(
                     block,
                     "subnet",
                     "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
         }
-        List<Entries> pools = AddressPools.of(body);
+        List<AddressPool> pools = AddressPool.of(body);
         for (int index = 0; index < pools.size(); index++) {
-            validatePool(block, hasPoolBlocks ? AddressPools.BLOCK + "[" + index + "]." : "", pools.get(index));
+            validatePool(block, hasPoolBlocks ? AddressPool.BLOCK + "[" + index + "]." : "", pools.get(index));
         }
-        List<Cidr> subnets = AddressPools.subnets(body);
+        List<Cidr> subnets = AddressPool.subnets(pools);
         for (int first = 0; first < subnets.size(); first++) {
             for (int second = first + 1; second < subnets.size(); second++) {
                 if (subnets.get(first).overlaps(subnets.get(second))) {
                     reportError(
                             block,
-                            AddressPools.BLOCK + "[0]",
+                            AddressPool.BLOCK + "[0]",
                             "has overlapping pools: " + subnets.get(first) + " and " + subnets.get(second) + ".");
                 }
             }
         }
-        validateIpv6(block, subnets);
-        validateMtu(block);
-        validateIngress(block);
-        validateConfigFrom(block);
+        validateIpv6(block, spec, subnets, subnets.size() == pools.size());
+        validateMtu(block, spec);
+        validateIngress(block, spec);
+        validateConfigFrom(block, spec);
     }
 
     /** Reports the settings that the engine rejects on a network with {@code config_from}. */
-    private static void validateConfigFrom(EvaluatedBlock block) {
-        Entries body = block.body();
-        if (!NetworkDocument.usesConfigFrom(body)) {
+    private static void validateConfigFrom(EvaluatedBlock block, NetworkSpec spec) {
+        if (!spec.usesConfigFrom()) {
             return;
         }
         for (String key : CONFIG_FROM_CONFLICTS) {
-            if (!EMPTY_VALUES.contains(body.get(key))) {
+            if (!EMPTY_VALUES.contains(block.body().get(key))) {
                 reportError(
                         block,
                         key,
@@ -82,7 +83,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                                 + " together with config_from. Set it on the network that config_from refers to.");
             }
         }
-        if (Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
+        if (spec.isKnownOverlay()) {
             reportError(
                     block,
                     NetworkDocument.CONFIG_FROM,
@@ -90,9 +91,9 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         }
     }
 
-    private static void validatePool(EvaluatedBlock block, String pathPrefix, Entries pool) {
-        Optional<String> subnet = Values.textOf(pool, "subnet");
-        Optional<Cidr> cidr = subnet.flatMap(Cidr::parse);
+    private static void validatePool(EvaluatedBlock block, String pathPrefix, AddressPool pool) {
+        Optional<String> subnet = pool.subnet();
+        Optional<Cidr> cidr = pool.cidr();
         if (subnet.isPresent() && cidr.isEmpty()) {
             reportError(
                     block,
@@ -107,99 +108,81 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                     "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use "
                             + cidr.get() + ".");
         }
-        validateWithinSubnet(block, pathPrefix, pool, "gateway", "a single address, such as 10.7.0.1", cidr);
-        validateWithinSubnet(
-                block, pathPrefix, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", cidr);
-        for (Value address :
-                Values.entriesOf(pool, AddressPools.AUX_ADDRESSES).entries().values()) {
-            Entries singleAddress = pool.with(AddressPools.AUX_ADDRESSES, address);
-            validateWithinSubnet(
-                    block,
-                    pathPrefix,
-                    singleAddress,
-                    AddressPools.AUX_ADDRESSES,
-                    "a single address for each name, such as 10.7.0.2",
-                    cidr);
-        }
+        pool.gateway().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "gateway", text));
+        pool.ipRange().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "ip_range", text));
+        pool.auxAddresses()
+                .values()
+                .forEach(text -> validateWithinSubnet(block, pathPrefix, pool, AddressPool.AUX_ADDRESSES, text));
     }
 
     private static void validateWithinSubnet(
-            EvaluatedBlock block,
-            String pathPrefix,
-            Entries pool,
-            String key,
-            String expectedFormat,
-            Optional<Cidr> subnet) {
-        Optional<String> text = Values.textOf(pool, key);
-        if (text.isEmpty()) {
-            return;
-        }
-        Optional<Cidr> parsed = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
+            EvaluatedBlock block, String pathPrefix, AddressPool pool, String key, String text) {
+        String expectedFormat = switch (key) {
+            case "gateway" -> "a single address, such as 10.7.0.1";
+            case "ip_range" -> "a range in CIDR notation, such as 10.7.0.128/25";
+            default -> "a single address for each name, such as 10.7.0.2";
+        };
+        Optional<Cidr> subnet = pool.cidr();
+        Optional<Cidr> parsed = key.equals("ip_range") ? Cidr.parse(text) : Cidr.parseAddress(text);
         if (parsed.isEmpty()) {
             reportError(
                     block,
                     pathPrefix + key,
-                    "has an invalid " + key + " \"" + text.get() + "\". Use " + expectedFormat + ".");
-        } else if (!pool.entries().containsKey("subnet")) {
+                    "has an invalid " + key + " \"" + text + "\". Use " + expectedFormat + ".");
+        } else if (pool.rawSubnet() instanceof Value.Nothing) {
             reportError(block, pathPrefix + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
         } else if (subnet.isPresent() && !subnet.get().contains(parsed.get())) {
             reportError(
                     block,
                     pathPrefix + key,
-                    "sets " + key + " to " + text.get() + ", which is outside its subnet " + subnet.get() + ".");
+                    "sets " + key + " to " + text + ", which is outside its subnet " + subnet.get() + ".");
         }
     }
 
-    private static void validateIpv6(EvaluatedBlock block, List<Cidr> subnets) {
-        boolean ipv6Enabled = Values.boolOf(block.body(), "ipv6").orElse(false);
+    private static void validateIpv6(
+            EvaluatedBlock block, NetworkSpec spec, List<Cidr> subnets, boolean allSubnetsKnown) {
         boolean hasIpv6Subnet = subnets.stream().anyMatch(Cidr::isIpv6);
-        boolean allSubnetsKnown =
-                subnets.size() == AddressPools.of(block.body()).size();
-        if (ipv6Enabled && !hasIpv6Subnet && allSubnetsKnown) {
+
+        if (spec.ipv6() && !hasIpv6Subnet && allSubnetsKnown) {
             reportError(
                     block,
                     "ipv6",
                     "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one."
                             + " Add pool { subnet = \"fd00:7::/64\" }.");
-        } else if (hasIpv6Subnet && !ipv6Enabled) {
-            reportError(block, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
+        } else if (hasIpv6Subnet && !spec.ipv6()) {
+            reportError(block, AddressPool.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }
     }
 
-    private static void validateMtu(EvaluatedBlock block) {
-        int minimum = Values.boolOf(block.body(), "ipv6").orElse(false) ? MIN_IPV6_MTU : MIN_MTU;
-        Values.longOf(block.body(), "mtu")
+    private static void validateMtu(EvaluatedBlock block, NetworkSpec spec) {
+        int minimum = spec.ipv6() ? MIN_IPV6_MTU : MIN_MTU;
+        spec.mtu()
                 .filter(mtu -> mtu < minimum || mtu > MAX_MTU)
                 .ifPresent(mtu -> reportError(
                         block,
                         "mtu",
                         "has an mtu of " + mtu + ". It must be between " + minimum + " and " + MAX_MTU + "."));
-        if (Values.longOf(block.body(), "mtu").isPresent()
-                && Values.textMapOf(block.body(), "options").containsKey(MTU_OPTION)) {
+        if (spec.mtu().isPresent() && spec.options().containsKey(MTU_OPTION)) {
             reportError(block, "mtu", "sets both mtu and the option " + MTU_OPTION + ". Remove the option.");
         }
     }
 
-    private static void validateIngress(EvaluatedBlock block) {
-        Entries body = block.body();
-        if (!Values.boolOf(body, "ingress").orElse(false)) {
+    private static void validateIngress(EvaluatedBlock block, NetworkSpec spec) {
+        if (!spec.ingress()) {
             return;
         }
-        if (!Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
+        if (!spec.isKnownOverlay()) {
             reportError(block, "driver", "is an ingress network, which requires the overlay driver.");
         }
-        for (String key : List.of("attachable", "internal")) {
-            if (Values.boolOf(body, key).orElse(false)) {
-                reportError(block, key, "is an ingress network and cannot be " + key + ".");
-            }
+        if (spec.attachable()) {
+            reportError(block, "attachable", "is an ingress network and cannot be attachable.");
+        }
+        if (spec.internal()) {
+            reportError(block, "internal", "is an ingress network and cannot be internal.");
         }
     }
 
     private static void reportError(EvaluatedBlock block, String key, String detail) {
-        block.diagnostics()
-                .error(
-                        "Invalid network",
-                        block.address() + " " + detail,
-                        block.sourceRanges().getOrDefault(key, block.range()));
+        ClusterBlock.error(block, key, "Invalid network", block.address() + " " + detail);
     }
 }

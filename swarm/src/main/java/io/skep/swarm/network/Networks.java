@@ -2,14 +2,12 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.engineapi.EngineReader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Resolves network resources, and the references that services make to them, to networks in the swarm. */
 public final class Networks {
@@ -29,42 +26,42 @@ public final class Networks {
      * Returns the current network of a resource. It is looked up by the ID in the state, and then by ownership labels
      * or name, ignoring deposed networks.
      */
-    static Optional<ObjectNode> find(EngineReader manager, ReadContext context, RefreshTarget target)
+    static Optional<SwarmNetwork> find(
+            EngineReader manager, ReadContext context, Address address, Entries storedOutputs)
             throws RemoteException, InterruptedException {
-        Address address = target.address();
-        Optional<String> storedId = Values.textOf(target.outputs(), NetworkType.ID);
+
+        Optional<String> storedId = ObjectOutputs.of(storedOutputs).id();
         if (storedId.isPresent()) {
-            Optional<ObjectNode> existing = manager.find(ApiPath.to("/networks", storedId.get()))
-                    .filter(network -> id(network).equals(storedId.get()));
+            Optional<SwarmNetwork> existing = SwarmNetwork.find(manager, storedId.get())
+                    .filter(network -> network.id().equals(storedId.get()));
             if (existing.isPresent()) {
                 return existing;
             }
         }
-        Set<String> deposedIds = deposedIds(context, address);
-        List<ObjectNode> candidates = candidates(manager, address.withoutDeposedSuffix()).stream()
-                .filter(network -> !deposedIds.contains(id(network)))
+        List<String> deposedIds = ObjectOutputs.deposedIds(context, address);
+        List<SwarmNetwork> candidates = candidates(manager, address.withoutDeposedSuffix()).stream()
+                .filter(network -> !deposedIds.contains(network.id()))
                 .toList();
-        Optional<ObjectNode> found = candidates.stream()
+        Optional<SwarmNetwork> found = candidates.stream()
                 .filter(network -> storedId.isEmpty() && belongsTo(context, address, network))
                 .findFirst()
                 // An unmanaged network with the same name is returned too, because it is a conflict.
                 .or(() -> candidates.stream()
-                        .filter(network -> name(network).equals(ObjectNames.dockerName(address)))
+                        .filter(network -> network.name().equals(ObjectNames.dockerName(address)))
                         .findFirst());
-        return found.isEmpty() ? found : manager.find(ApiPath.to("/networks", id(found.get())));
+        return found.isEmpty() ? found : SwarmNetwork.find(manager, found.get().id());
     }
 
     /**
      * Returns the networks that have the resource's plain name or its address label. Both queries are needed because a
      * manager matches only whole names.
      */
-    private static List<ObjectNode> candidates(EngineReader manager, Address address)
+    private static List<SwarmNetwork> candidates(EngineReader manager, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> candidates =
-                new ArrayList<>(NetworkDocument.listFiltered(manager, "name", ObjectNames.dockerName(address)));
-        for (ObjectNode labeled :
-                NetworkDocument.listFiltered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
-            if (candidates.stream().noneMatch(existing -> id(existing).equals(id(labeled)))) {
+        List<SwarmNetwork> candidates =
+                new ArrayList<>(SwarmNetwork.matching(manager, "name", ObjectNames.dockerName(address)));
+        for (SwarmNetwork labeled : SwarmNetwork.matching(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
+            if (candidates.stream().noneMatch(existing -> existing.id().equals(labeled.id()))) {
                 candidates.add(labeled);
             }
         }
@@ -72,48 +69,15 @@ public final class Networks {
     }
 
     /** Returns the current and deposed networks of a resource, identified by the state and by ownership labels. */
-    static List<ObjectNode> findAll(EngineReader manager, ReadContext context, Address address)
+    static List<SwarmNetwork> findAll(EngineReader manager, ReadContext context, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> managed = new ArrayList<>();
-        for (ObjectNode network : candidates(manager, address)) {
-            if (belongsTo(context, address, network)) {
-                managed.add(network);
-            }
-        }
-        return managed;
+        return candidates(manager, address).stream()
+                .filter(network -> belongsTo(context, address, network))
+                .toList();
     }
 
-    /** Returns the IDs of a resource's deposed networks that are still in the state. */
-    static Set<String> deposedIds(ReadContext context, Address address) {
-        Set<String> ids = new HashSet<>();
-        context.outputs(address.kind()).forEach((instance, outputs) -> {
-            if (instance.isDeposed() && instance.withoutDeposedSuffix().equals(address)) {
-                Values.textOf(outputs, NetworkType.ID).ifPresent(ids::add);
-            }
-        });
-        return ids;
-    }
-
-    private static boolean belongsTo(ReadContext context, Address address, ObjectNode network) {
-        String addressLabel = OwnerLabels.address(network.path("Labels"));
-        if (!addressLabel.isEmpty()) {
-            return addressLabel.equals(address.toString())
-                    && OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership())
-                            .isEmpty();
-        }
-        if (isFromInterruptedCreate(context, address, network)) {
-            return true;
-        }
-        // An imported network has no ownership labels.
-        return context.outputs(address.kind()).entrySet().stream()
-                .filter(stored -> stored.getKey().withoutDeposedSuffix().equals(address))
-                .anyMatch(stored -> OwnerLabels.unmanagedReason(
-                                network.path("Labels"),
-                                context.ownership(),
-                                stored.getValue(),
-                                NetworkType.ID,
-                                id(network))
-                        .isEmpty());
+    private static boolean belongsTo(ReadContext context, Address address, SwarmNetwork network) {
+        return network.belongsTo(context, address) || isFromInterruptedCreate(context, address, network);
     }
 
     /**
@@ -121,11 +85,10 @@ public final class Networks {
      * managed.
      */
     static Optional<String> foreignReason(
-            ReadContext context, Address address, Entries storedOutputs, ObjectNode network) {
+            ReadContext context, Address address, Entries storedOutputs, SwarmNetwork network) {
         return isFromInterruptedCreate(context, address, network)
                 ? Optional.empty()
-                : OwnerLabels.unmanagedReason(
-                        network.path("Labels"), context.ownership(), storedOutputs, NetworkType.ID, id(network));
+                : network.foreignReason(context.ownership(), storedOutputs);
     }
 
     /**
@@ -133,21 +96,12 @@ public final class Networks {
      * labels on a network with {@code config_from}. Matching by name is safe, because the step never starts if an
      * unmanaged network has that name.
      */
-    private static boolean isFromInterruptedCreate(ReadContext context, Address address, ObjectNode network) {
+    private static boolean isFromInterruptedCreate(ReadContext context, Address address, SwarmNetwork network) {
         Entries outputs = context.outputs(address.kind()).get(address);
         return outputs != null
-                && Values.textOf(outputs, NetworkType.ID).isEmpty()
-                && !NetworkDocument.configFrom(network).isEmpty()
-                && OwnerLabels.hasNoOwner(network.path("Labels"))
-                && name(network).equals(ObjectNames.dockerName(address));
-    }
-
-    static String id(ObjectNode network) {
-        return network.path("Id").asString("");
-    }
-
-    static String name(ObjectNode network) {
-        return network.path("Name").asString("");
+                && ObjectOutputs.of(outputs).id().isEmpty()
+                && network.cannotBeLabeled()
+                && network.name().equals(ObjectNames.dockerName(address));
     }
 
     /** Returns the IDs of the networks that a spec refers to, keyed by reference. */
@@ -156,13 +110,12 @@ public final class Networks {
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
         for (String reference : references) {
-            Address address = ObjectNames.resolveReference("network", reference);
-            Entries outputs = context.outputs(address);
-            RefreshTarget target = new RefreshTarget(address, Optional.empty(), Optional.empty(), outputs);
+            Address address = ObjectNames.resolveReference(Kinds.NETWORK, reference);
+
             ids.put(
                     reference,
-                    find(manager, context, target)
-                            .map(Networks::id)
+                    find(manager, context, address, context.outputs(address))
+                            .map(SwarmNetwork::id)
                             .orElseThrow(() -> new RemoteException(
                                     "Network " + ObjectNames.dockerName(address) + " does not exist in the swarm",
                                     false)));
@@ -176,8 +129,8 @@ public final class Networks {
      */
     public static Set<String> deposedIds(ReadContext context, List<String> references) {
         Set<String> ids = new HashSet<>();
-        references.forEach(
-                reference -> ids.addAll(deposedIds(context, ObjectNames.resolveReference("network", reference))));
+        references.forEach(reference ->
+                ids.addAll(ObjectOutputs.deposedIds(context, ObjectNames.resolveReference(Kinds.NETWORK, reference))));
         return ids;
     }
 
@@ -190,14 +143,14 @@ public final class Networks {
             EngineReader manager, ReadContext context, List<String> references, List<String> attached)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> referencesById = new TreeMap<>();
-        for (ObjectNode network : manager.list(ApiPath.to("/networks"))) {
-            referencesById.put(id(network), name(network));
+        for (SwarmNetwork network : SwarmNetwork.list(manager)) {
+            referencesById.put(network.id(), network.name());
         }
         for (String reference : references) {
-            Address address = ObjectNames.resolveReference("network", reference);
-            Optional<String> currentId = Values.textOf(context.outputs(address), NetworkType.ID);
+            Address address = ObjectNames.resolveReference(Kinds.NETWORK, reference);
+            Optional<String> currentId = ObjectOutputs.storedId(context, address);
             boolean moved = currentId.isEmpty() || attached.contains(currentId.get());
-            deposedIds(context, address)
+            ObjectOutputs.deposedIds(context, address)
                     .forEach(deposedId -> referencesById.put(deposedId, moved ? reference : deposedId));
             currentId.ifPresent(id -> referencesById.put(id, reference));
         }

@@ -6,10 +6,10 @@ import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The subnets of a network as far as they are known at plan time.
@@ -23,43 +23,34 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
     /** Returns the subnets of an overlay network that uses the default IPAM driver, or empty for any other network. */
     public static Optional<PlannedSubnets> of(PlanContext context, Address network) {
         Entries spec = context.spec(network).orElse(Entries.NONE);
-        boolean defaultOverlay =
-                isUnsetOrEquals(spec, "driver", "overlay") && isUnsetOrEquals(spec, "ipam_driver", "default");
-        if (!defaultOverlay) {
+        NetworkSpec settings = NetworkSpec.of(spec);
+        if (!settings.isOverlay() || !settings.ipamDriver().orElse("default").equals("default")) {
             return Optional.empty();
         }
-        List<Entries> pools = AddressPools.of(spec);
+        List<AddressPool> pools = AddressPool.of(spec);
         boolean retained = !(context.change(network) instanceof Change.Replace);
         boolean explicit = !pools.isEmpty();
         if (!explicit && retained && context.observed(network) instanceof Observed.Present(Entries values, Entries _)) {
-            pools = AddressPools.of(values);
+            pools = AddressPool.of(values);
         }
         long usableAddresses = 0;
-        for (Entries pool : pools) {
-            Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(cidr -> !cidr.isIpv6());
+        for (AddressPool pool : pools) {
+            Optional<Cidr> subnet = pool.cidr().filter(cidr -> !cidr.isIpv6());
             if (subnet.isPresent()) {
                 usableAddresses +=
-                        countAddresses(AddressPools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
+                        countAddresses(pool.ipRange().flatMap(Cidr::parse).orElse(subnet.get()), subnet.get());
             }
         }
-        List<Cidr> subnets = pools.stream()
-                .flatMap(pool -> AddressPools.cidr(pool, "subnet").stream())
-                .toList();
-        return Optional.of(new PlannedSubnets(explicit, subnets, usableAddresses));
+
+        return Optional.of(new PlannedSubnets(explicit, AddressPool.subnets(pools), usableAddresses));
     }
 
     /** Formats the IPv4 subnets for a message. */
     public String format() {
-        return String.join(
-                " and ",
-                subnets.stream()
-                        .filter(cidr -> !cidr.isIpv6())
-                        .map(Cidr::toString)
-                        .toList());
-    }
-
-    private static boolean isUnsetOrEquals(Entries spec, String key, String expected) {
-        return Values.textOf(spec, key).orElse(expected).equals(expected);
+        return subnets.stream()
+                .filter(cidr -> !cidr.isIpv6())
+                .map(Cidr::toString)
+                .collect(Collectors.joining(" and "));
     }
 
     /** Counts the addresses of a range, without the network and broadcast addresses of its subnet. */

@@ -6,12 +6,9 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.HostEngines;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Removes a config-only network from one host. A network that this state does not manage is left in place.
@@ -37,11 +34,10 @@ public record RemoveConfigNetwork(Address address, String host, String name) imp
             return Entries.NONE;
         }
         EngineApi engine = HostEngines.api(context, target());
-        Optional<ObjectNode> existing = ConfigNetworks.find(engine, name)
-                .filter(network -> OwnerLabels.unmanagedReason(network.path("Labels"), context.ownership())
-                        .isEmpty());
+        Optional<SwarmNetwork> existing =
+                SwarmNetwork.local(engine, name).filter(network -> network.isLabeledBy(context.ownership()));
         if (existing.isPresent()) {
-            engine.delete(ApiPath.to("/networks", Networks.id(existing.get())));
+            engine.delete(existing.get().apiPath());
         }
         return Entries.NONE;
     }

@@ -1,32 +1,27 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
-import java.util.Set;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ObjectStep;
+import java.util.List;
 
 /**
  * Removes the current network of a resource, even if its name has a suffix. Deposed networks are removed by their own
  * steps.
  */
-public record RemoveNetwork(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record RemoveNetwork(Address address) implements ObjectStep {
 
     @Override
     public String title() {
-        return "Remove network " + ObjectNames.dockerName(address);
+        return "Remove network " + dockerName();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Set<String> deposedIds = Networks.deposedIds(context, address);
+        List<String> deposedIds = ObjectOutputs.deposedIds(context, address);
         return NetworkRemover.remove(context, address, id -> !deposedIds.contains(id));
     }
 }

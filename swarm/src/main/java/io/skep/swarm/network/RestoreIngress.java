@@ -1,20 +1,16 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 
 /** Recreates the default ingress network after a custom ingress network has been removed. */
-public record RestoreIngress(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record RestoreIngress(Address address) implements ObjectStep {
 
     @Override
     public String title() {
@@ -27,8 +23,14 @@ public record RestoreIngress(Address address) implements Step {
             return Entries.NONE;
         }
         return Managers.execute(context, manager -> {
-            if (NetworkDocument.findIngress(manager).isEmpty()) {
-                manager.post(ApiPath.to("/networks/create"), Ingress.defaultRequest());
+            if (SwarmNetwork.ingress(manager).isEmpty()) {
+                // The same network as the engine creates when it initializes a swarm.
+                manager.post(
+                        ApiPath.to("/networks/create"),
+                        EngineJson.object()
+                                .put("Name", "ingress")
+                                .put("Driver", "overlay")
+                                .put("Ingress", true));
             }
             return Entries.NONE;
         });

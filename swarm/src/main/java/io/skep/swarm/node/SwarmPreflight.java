@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
@@ -162,7 +163,7 @@ public final class SwarmPreflight {
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
         List<String> unmanaged = manager.list(ApiPath.to("/services")).stream()
-                .filter(service -> !ServiceType.isManaged(context, service))
+                .filter(service -> !ServiceType.isManaged(context, new SwarmService(service)))
                 .map(service -> service.path("Spec").path("Name").asString("?"))
                 .toList();
         return unmanaged.isEmpty()

@@ -7,7 +7,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.service.spec.FileMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +24,8 @@ public final class ContentInUse implements PlanCheck {
             if (!(context.change(service) instanceof Change.NoOp)) {
                 continue;
             }
-            for (Address content : FileMapper.dependencies(context.spec(service).orElse(Entries.NONE))) {
+            for (Address content :
+                    ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).contents()) {
                 Change change = context.change(content);
                 if (change instanceof Change.Delete || change instanceof Change.Replace) {
                     errors.add(Diagnostic.error(

@@ -13,6 +13,7 @@ import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
 import io.skep.swarm.service.spec.ImagePolicy;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 
 /**
@@ -47,6 +48,6 @@ public final class DrainsBeforeRollouts implements OrderRule {
     }
 
     private static boolean hasLocalImage(Entries service) {
-        return ImageType.isUsedBy(service) || ImagePolicy.of(service) == ImagePolicy.NEVER;
+        return ImageType.isUsedBy(service) || ServiceSpec.of(service).resolveImage() == ImagePolicy.NEVER;
     }
 }

@@ -8,7 +8,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -27,9 +27,10 @@ public final class NetworkNameWarning implements PlanCheck {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses("service")) {
             List<Address> attached = context.observed(service) instanceof Observed.Present present
-                    ? ServiceType.networks(present.values())
+                    ? ServiceSpec.of(present.values()).networks()
                     : List.of();
-            for (Address network : ServiceType.networks(context.spec(service).orElse(Entries.NONE))) {
+            for (Address network :
+                    ServiceSpec.of(context.spec(service).orElse(Entries.NONE)).networks()) {
                 String name = ObjectNames.dockerName(network);
                 if (!managedNetworks.contains(network) && !attached.contains(network) && !managedNames.contains(name)) {
                     NameSuggester.hint(name, managedNames)

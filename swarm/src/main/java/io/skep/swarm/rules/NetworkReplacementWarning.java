@@ -7,7 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.network.NetworkType;
-import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class NetworkReplacementWarning implements PlanCheck {
         String stoppedServices = context.desiredAddresses("service").stream()
                 .filter(service -> context.change(service) instanceof Change.Replace)
                 .filter(service -> context.spec(service).stream()
-                        .anyMatch(spec -> ServiceType.networks(spec).contains(replace.address())))
+                        .anyMatch(spec -> ServiceSpec.of(spec).networks().contains(replace.address())))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
         Optional<String> reason =

@@ -10,7 +10,7 @@ import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.impact.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.TaskClaim;
-import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +46,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
 
     private static Optional<Diagnostic> warning(PlanContext context, PlannedSwarm swarm, Change.Update update) {
         Entries spec = update.after();
-        Placement placement = swarm.placementOf(spec);
+        Placement placement = swarm.placementOf(ServiceSpec.of(spec));
         boolean reusesHostPort =
                 placement.claim().sharesPortWith(Placement.of(update.before()).claim());
         // A new task can start beside an old one that holds other ports.
@@ -55,7 +55,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
                 : new TaskClaim(placement.claim().nanoCpus(), placement.claim().memoryBytes(), Set.of());
         List<Long> capacities = swarm.capacities(
                 new Placement(placement.constraints(), placement.platforms(), placement.maxPerNode(), claim));
-        boolean global = ModeMapper.isGlobal(spec);
+        boolean global = ServiceSpec.of(spec).mode().isGlobal();
         long tasks =
                 global ? capacities.size() : Values.longOf(spec, "replicas").orElse(1L);
         if (tasks == 0

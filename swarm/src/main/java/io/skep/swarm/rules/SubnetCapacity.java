@@ -8,8 +8,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.PlannedSubnets;
-import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.placement.AddressDemand;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ public final class SubnetCapacity implements PlanCheck {
         for (Address service : context.desiredAddresses("service")) {
             Entries spec = context.spec(service).orElse(Entries.NONE);
             AddressDemand serviceDemand = AddressDemand.of(spec, nodes);
-            ServiceType.networks(spec)
+            ServiceSpec.of(spec)
+                    .networks()
                     .forEach(network -> demandByNetwork.merge(network, serviceDemand, AddressDemand::plus));
             if (ProtectIngress.publishesThroughIngress(spec)) {
                 ingressDemands.add(serviceDemand);

@@ -1,16 +1,24 @@
 package io.skep.swarm.secret;
 
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.util.List;
 
 /**
  * Distinguishes secrets from configs. The size limits are SwarmKit's: 500 KiB for a secret and 1000 KiB for a config.
  */
 public enum ContentKind {
     /** Stored encrypted on the managers, mounted into tasks in memory, and never returned by the API. */
-    SECRET("secret", "/secrets", 500 * 1024),
+    SECRET(Kinds.SECRET, "/secrets", 500 * 1024),
     /** Like a secret, but not confidential. */
-    CONFIG("config", "/configs", 1000 * 1024);
+    CONFIG(Kinds.CONFIG, "/configs", 1000 * 1024);
 
     /** The output that holds the engine's ID of a secret or config. */
     public static final String ID = "content_id";
@@ -55,5 +63,33 @@ public enum ContentKind {
     /** Returns the maximum size of the content in bytes. */
     int maxBytes() {
         return maxBytes;
+    }
+
+    /**
+     * Returns the outputs (ID and name) of the secret or config that a service refers to. If the topology does not
+     * manage it, looks up the external object with exactly that name.
+     *
+     * @param reference the reference as a spec stores it: {@code db} or {@code module.shop.secret.db}
+     */
+    public Entries resolve(EngineReader manager, ReadContext context, String reference)
+            throws RemoteException, InterruptedException {
+        Address address = ObjectNames.resolveReference(keyword, reference);
+        if (ObjectOutputs.storedId(context, address).isPresent()) {
+            return context.outputs(address);
+        }
+        return SwarmContent.named(manager, this, ObjectNames.dockerName(address))
+                .map(SwarmContent::outputs)
+                .orElseThrow(() -> new RemoteException("The swarm has no " + keyword + " for " + address, false));
+    }
+
+    /**
+     * Returns the IDs that an up-to-date service may use for a reference: that of the current object or, until a
+     * replacement has been created, those of the deposed objects.
+     */
+    public List<String> acceptableIds(ReadContext context, String reference) {
+        Address address = ObjectNames.resolveReference(keyword, reference);
+        return ObjectOutputs.storedId(context, address)
+                .map(List::of)
+                .orElseGet(() -> ObjectOutputs.deposedIds(context, address));
     }
 }

@@ -3,53 +3,46 @@ package io.skep.swarm.secret;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Capabilities.Importing;
-import io.skep.plans.core.model.Capabilities.Listing;
-import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.manager.AdoptionCheck;
-import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.OwnedObjects;
+import io.skep.swarm.object.SwarmObjectType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
  * new object under a new name, updates the services that use it, and then removes the old object.
  */
-public record ContentType(ContentKind contentKind) implements ResourceType, Listing, Importing, Naming, Rehearsable {
+public final class ContentType extends SwarmObjectType<SwarmContent> implements Importing, Rehearsable {
+    private final ContentKind contentKind;
+
+    public ContentType(ContentKind contentKind) {
+        super(contentKind.keyword(), ContentSpec.schema(contentKind), ContentKind.ID);
+        this.contentKind = contentKind;
+    }
 
     /** Returns the block type for {@code secret "name" { ... }} or {@code config "name" { ... }}. */
     public static BlockType block(ContentKind contentKind) {
         return new ClusterBlock(
                 new ContentType(contentKind),
                 _ -> List.of(),
-                new ContentValidator(contentKind),
+                block -> ContentSpec.validate(contentKind, block),
                 UnaryOperator.identity());
-    }
-
-    @Override
-    public String kind() {
-        return contentKind.keyword();
     }
 
     @Override
@@ -58,43 +51,23 @@ public record ContentType(ContentKind contentKind) implements ResourceType, List
     }
 
     @Override
-    public Schema schema() {
-        return ContentSchema.of(contentKind);
-    }
-
-    @Override
-    public List<String> outputNames() {
-        return List.of(ContentKind.ID, "name");
-    }
-
-    @Override
-    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        return Managers.read(context, manager -> read(manager, context, target));
+    protected List<SwarmContent> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return SwarmContent.list(manager, contentKind);
     }
 
     /**
      * Finds the object by the name in the state, whose content may differ from the desired one. Without a stored name,
      * uses the name that the desired content would have.
      */
-    private Observed read(EngineReader manager, ReadContext context, RefreshTarget target)
+    @Override
+    protected Optional<SwarmContent> find(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
-        Address address = target.address();
-        String lineage = context.ownership().lineage();
-        Optional<String> storedName = Values.textOf(target.outputs(), "name");
-        Optional<String> name = storedName.isPresent() || !ContentName.isKnown(target.spec())
-                ? storedName
-                : Optional.of(ContentName.of(address, target.spec(), lineage));
-        Optional<ObjectNode> existing =
-                name.isEmpty() ? Optional.empty() : Contents.findByName(manager, contentKind, name.get());
-        if (existing.isEmpty()) {
-            return new Observed.Absent();
+        Optional<String> name = ObjectOutputs.of(target.outputs()).name();
+        if (name.isEmpty() && ContentName.isKnown(target.spec())) {
+            name = Optional.of(ContentName.of(
+                    target.address(), target.spec(), context.ownership().lineage()));
         }
-        Optional<String> foreignReason = Contents.foreignReason(existing.get(), context, target.outputs());
-        return foreignReason.isPresent()
-                ? new Observed.Foreign(kind() + " " + name.get() + " already exists: " + foreignReason.get())
-                : new Observed.Present(
-                        observedValues(target, existing.get(), lineage),
-                        OwnerLabels.keepImportedFlag(target.outputs(), Contents.outputs(existing.get())));
+        return name.isEmpty() ? Optional.empty() : SwarmContent.named(manager, contentKind, name.get());
     }
 
     /**
@@ -105,26 +78,19 @@ public record ContentType(ContentKind contentKind) implements ResourceType, List
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
         return Optional.of(Managers.read(context, manager -> {
-            Optional<ObjectNode> existing = Contents.findByNameOrId(manager, contentKind, id);
+            Optional<SwarmContent> existing = list(manager).stream()
+                    .filter(found -> found.name().equals(id) || found.id().equals(id))
+                    .findFirst();
             if (existing.isEmpty()) {
                 return new Observed.Absent();
             }
-            Optional<String> foreignReason =
-                    OwnerLabels.unmanagedReason(Contents.labels(existing.get()), context.ownership());
-            Entries outputs = Contents.outputs(existing.get()).with(OwnerLabels.IMPORTED, Values.bool(true));
-            RefreshTarget adoptedTarget =
-                    new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
-            return foreignReason
-                    .filter(_ -> !OwnerLabels.hasNoOwner(Contents.labels(existing.get())))
+            SwarmContent content = existing.get();
+            Entries outputs = content.outputs().with(OwnerLabels.IMPORTED, Values.bool(true));
+            RefreshTarget adopted = new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs);
+            return foreignReason(context, adopted, content)
                     .<Observed>map(Observed.Foreign::new)
                     .orElseGet(() -> new Observed.Present(
-                            ContentDocument.withContent(
-                                    existing.get(),
-                                    observedValues(
-                                            adoptedTarget,
-                                            existing.get(),
-                                            context.ownership().lineage())),
-                            outputs));
+                            content.withActualContent(values(manager, context, adopted, content)), outputs));
         }));
     }
 
@@ -132,12 +98,14 @@ public record ContentType(ContentKind contentKind) implements ResourceType, List
      * Returns the observed values. The content is taken from the spec, because it is immutable and the engine does not
      * return a secret's data.
      */
-    private static Entries observedValues(RefreshTarget target, ObjectNode object, String lineage) {
+    @Override
+    protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmContent object) {
+        String lineage = context.ownership().lineage();
         Entries content = target.desired()
                 .filter(desired ->
                         ContentName.isKnown(desired) && ContentName.hasSameContent(desired, target.spec(), lineage))
                 .orElse(target.spec());
-        return content.with("labels", OwnerLabels.userLabels(Contents.labels(object)));
+        return content.with("labels", OwnerLabels.userLabels(object.labels()));
     }
 
     @Override
@@ -148,25 +116,6 @@ public record ContentType(ContentKind contentKind) implements ResourceType, List
     @Override
     public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
-        return AdoptionCheck.moveRefusal(from, to);
-    }
-
-    @Override
-    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
-        return OwnedObjects.list(
-                context,
-                contentKind.listPath(),
-                object -> OwnerLabels.toOwnedResource(
-                        Contents.labels(object), context.ownership(), kind(), Contents.outputs(object)));
-    }
-
-    @Override
-    public Coupling coupling(Resource resource, Address dependency) {
-        return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS));
     }
 
     @Override

@@ -2,13 +2,12 @@ package io.skep.swarm.secret;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Managers;
 import java.util.Optional;
@@ -22,34 +21,30 @@ import tools.jackson.databind.node.ObjectNode;
 public record LabelContent(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removedLabels) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+        @JsonProperty("dropped") Entries removedLabels) implements ObjectStep {
 
     @Override
     public String title() {
-        return "Update the labels of " + address.kind() + " " + ObjectNames.dockerName(address);
+        return "Update the labels of " + address.kind() + " " + dockerName();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
-        Optional<String> name = Values.textOf(context.outputs(address), "name");
-        Entries desired = context.resolve(Entries.NONE.with("labels", spec.get("labels")));
+        Optional<String> name = ObjectOutputs.of(context.outputs(address)).name();
+        Entries desired =
+                context.resolve(Entries.NONE.with("labels", ContentSpec.of(spec).rawLabels()));
         return Managers.execute(context, manager -> {
-            ObjectNode object = Contents.findByName(manager, kind, name.orElse(""))
+            SwarmContent object = SwarmContent.named(manager, kind, name.orElse(""))
                     .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
-            String id = Contents.id(object);
+            String id = object.id();
             manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
                 ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
                 OwnerLabels.remove(labels, removedLabels);
                 OwnerLabels.write(labels, context.ownership(), address, desired);
                 return document;
             });
-            return Contents.outputs(object);
+            return object.outputs();
         });
     }
 }

@@ -1,21 +1,20 @@
 package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
-public record RemoveContent(Address address) implements Step {
+public record RemoveContent(Address address) implements ObjectStep {
 
     /**
      * How long to wait until the object is no longer in use. A service that was just updated to a new version may still
@@ -24,13 +23,8 @@ public record RemoveContent(Address address) implements Step {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Override
-    public Address target() {
-        return address;
-    }
-
-    @Override
     public String title() {
-        return "Remove " + address.kind() + " " + ObjectNames.dockerName(address);
+        return "Remove " + address.kind() + " " + dockerName();
     }
 
     @Override
@@ -54,11 +48,10 @@ public record RemoveContent(Address address) implements Step {
             EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
-        for (ObjectNode version : Contents.listOwned(manager, address, context)) {
-            String id = Contents.id(version);
-            if (keepId.filter(id::equals).isEmpty()) {
+        for (SwarmContent version : SwarmContent.list(manager, kind)) {
+            if (version.belongsTo(context, address) && !keepId.equals(Optional.of(version.id()))) {
                 try {
-                    manager.delete(kind.objectPath(id));
+                    manager.delete(kind.objectPath(version.id()));
                 } catch (EngineError error) {
                     throw error.engineMessage().contains("in use")
                             ? new RemoteException(ErrorText.of(error), true, error)

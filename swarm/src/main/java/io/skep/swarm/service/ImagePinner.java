@@ -12,15 +12,17 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.placement.PlatformEligibility;
+import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ImagePolicy;
-import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,16 +34,16 @@ import java.util.Optional;
 record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
     PinnedSpec pin(Observed observed) throws InterruptedException {
-        if (!(desired.spec().get("image") instanceof Value.Text(String text))) {
+        ServiceSpec spec = ServiceSpec.of(desired.spec());
+        ImageName image = new ImageName(spec.image());
+        if (spec.plainImage().isEmpty() || image.isBuilt()) {
             return PinnedSpec.NONE;
         }
-        ImageName image = new ImageName(text);
-        if (image.isBuilt()) {
-            return PinnedSpec.NONE;
-        }
-        ImagePolicy policy = ImagePolicy.of(desired.spec());
-        Optional<ImageName> priorImage =
-                target.stored().flatMap(spec -> Values.textOf(spec, "image")).map(ImageName::new);
+        ImagePolicy policy = spec.resolveImage();
+        Optional<ImageName> priorImage = target.stored()
+                .map(stored -> ServiceSpec.of(stored).image())
+                .filter(text -> !text.isEmpty())
+                .map(ImageName::new);
         boolean unchanged = priorImage
                 .filter(prior -> prior.equals(image) || prior.withoutDigest().equals(image))
                 .isPresent();
@@ -71,7 +73,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
-                checkPlatforms(manager, resolved, image).ifPresent(diagnostics::add);
+                checkPlatforms(manager, resolved.platforms(), image).ifPresent(diagnostics::add);
                 ImageName pinnedImage =
                         image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
                 yield new PinnedSpec(
@@ -81,7 +83,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     private RegistryAuth auth(ImageName image, List<Diagnostic> diagnostics) throws InterruptedException {
-        if (!Values.boolOf(desired.spec(), "registry_auth").orElse(true)) {
+        if (!ServiceSpec.of(desired.spec()).registryAuth()) {
             return RegistryAuth.NONE;
         }
         try {
@@ -103,13 +105,10 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             throws InterruptedException {
         if (observed instanceof Observed.Present(Entries values, var _)) {
             try {
-                boolean alreadyRunning = Services.find(manager, ObjectNames.dockerName(desired.address()))
-                        .map(service ->
-                                service.path("Spec").path("TaskTemplate").path("ContainerSpec"))
-                        .filter(container ->
-                                container.path("Image").asString("").equals(pinnedImage.text()))
+                boolean alreadyRunning = SwarmService.named(manager, ObjectNames.dockerName(desired.address()))
+                        .filter(service -> service.image().equals(pinnedImage.text()))
                         .isPresent();
-                return alreadyRunning ? values.get("image") : Values.text(pinnedImage.text());
+                return alreadyRunning ? ServiceSpec.of(values).rawImage() : Values.text(pinnedImage.text());
             } catch (RemoteException e) {
                 return Values.text(pinnedImage.text());
             }
@@ -117,16 +116,37 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         return Values.text(pinnedImage.text());
     }
 
-    private Optional<Diagnostic> checkPlatforms(
-            EngineReader manager, Registry.LookupResult.Resolved resolved, ImageName image)
+    /** Returns an error if no eligible node can run the image, and a warning if only some can. */
+    private Optional<Diagnostic> checkPlatforms(EngineReader manager, List<Platform> supported, ImageName image)
             throws InterruptedException {
+        List<NodeView> eligible;
         try {
-            return PlatformEligibility.findMismatch(
-                            manager.list(ApiPath.to("/nodes")), desired.spec(), resolved.platforms())
-                    .map(mismatch -> mismatch.diagnostic(describeResource() + ": image " + image.text()));
+            eligible = manager.nodes().stream()
+                    .filter(Placement.of(desired.spec())::isEligible)
+                    .filter(node -> Platform.of(node.platform()).isKnown())
+                    .toList();
         } catch (RemoteException e) {
             return Optional.empty();
         }
+        List<String> incompatible = eligible.stream()
+                .filter(node -> !supported.contains(Platform.of(node.platform())))
+                .map(node -> node.displayName() + " is " + Platform.of(node.platform()))
+                .sorted()
+                .toList();
+        if (supported.isEmpty() || incompatible.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = supported.stream().map(Platform::toString).toList();
+        String detail = describeResource() + ": image " + image.text() + " supports only " + String.join(", ", names)
+                + ", but " + String.join(", ", incompatible) + ".";
+        return Optional.of(
+                incompatible.size() == eligible.size()
+                        ? Diagnostic.error("No node can run the image", detail)
+                                .withHint(
+                                        "Use an image built for these nodes, or set constraints that select other nodes.")
+                        : Diagnostic.warning("Some nodes cannot run the image", detail)
+                                .withHint("Set platforms = [\"" + String.join("\", \"", names)
+                                        + "\"] so that the swarm skips these nodes."));
     }
 
     private Diagnostic unresolvedWarning(ImageName image, String reason) {

@@ -9,22 +9,25 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.TaskSpread;
-import io.skep.swarm.service.rollout.PausedUpdate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds the services whose tasks are unevenly spread, and builds the steps that reschedule them.
@@ -60,27 +63,24 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
             case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
             case Managers.SearchResult.Reached reached -> reached.engine();
         };
-        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
-        List<ObjectNode> tasks = manager.list(ApiPath.to("/tasks"));
-        List<ObjectNode> services = manager.list(ApiPath.to("/services"));
+        List<NodeView> nodes = manager.nodes();
+        List<SwarmTask> tasks = SwarmTask.list(manager);
+        Map<String, SwarmService> services = new HashMap<>();
+        SwarmService.list(manager).forEach(service -> services.put(service.name(), service));
         List<UnevenService> uneven = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Address address : selectServices(context, state, services, requested)) {
-            ObjectNode service = services.stream()
-                    .filter(candidate -> hasName(candidate, ObjectNames.dockerName(address)))
-                    .findFirst()
-                    .orElseThrow();
+            SwarmService service = Objects.requireNonNull(services.get(ObjectNames.dockerName(address)));
             TaskSpread spread = TaskSpread.of(service, nodes, tasks);
             Optional<String> reason =
                     skipReason(service, spread, state.resource(address).orElseThrow());
             if (reason.isPresent() && (!requested.isEmpty() || !spread.even())) {
-                notes.add("service " + ObjectNames.dockerName(address) + " " + reason.get());
+                notes.add("service " + service.name() + " " + reason.get());
             } else if (reason.isEmpty() && !spread.even()) {
-                uneven.add(new UnevenService(
-                        address, countsByHostname(spread, nodes), updatePolicy(service.path("Spec"))));
-                LocalVolumes volumes = LocalVolumes.of(service.path("Spec"));
+                uneven.add(new UnevenService(address, countsByHostname(spread, nodes), updatePolicy(service)));
+                LocalVolumes volumes = LocalVolumes.of(service.spec());
                 if (!volumes.isEmpty()) {
-                    notes.add("service " + ObjectNames.dockerName(address) + " uses " + volumes
+                    notes.add("service " + service.name() + " uses " + volumes
                             + ", so a task that moves to another node starts without that data");
                 }
             }
@@ -104,12 +104,12 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
      * service is an error.
      */
     private static List<Address> selectServices(
-            ReadContext context, State state, List<ObjectNode> services, Collection<String> requested) {
+            ReadContext context, State state, Map<String, SwarmService> services, Collection<String> requested) {
         List<Address> managed = state.resources().keySet().stream()
                 .filter(address -> address.is(Kinds.SERVICE))
-                .filter(address -> services.stream()
-                        .anyMatch(candidate -> hasName(candidate, ObjectNames.dockerName(address))
-                                && ServiceType.isManaged(context, candidate)))
+                .filter(address -> Optional.ofNullable(services.get(ObjectNames.dockerName(address)))
+                        .filter(service -> ServiceType.isManaged(context, service))
+                        .isPresent())
                 .toList();
         if (requested.isEmpty()) {
             return managed;
@@ -121,45 +121,34 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
                             || ObjectNames.dockerName(candidate).equals(name))
                     .findFirst()
                     .orElseThrow(() -> new UserError(
-                            services.stream().anyMatch(candidate -> hasName(candidate, name))
+                            services.containsKey(name)
                                     ? "Cannot rebalance service " + name + " because skep does not manage it."
                                     : "Service " + name + " does not exist.")));
         }
         return selected.stream().distinct().toList();
     }
 
-    private static Optional<String> skipReason(ObjectNode service, TaskSpread spread, ResourceState resourceState) {
-        if (!service.path("Spec").path("Mode").has("Replicated")) {
+    private static Optional<String> skipReason(SwarmService service, TaskSpread spread, ResourceState resourceState) {
+        if (service.mode() != ServiceMode.REPLICATED) {
             return Optional.of("is skipped because it is not a replicated service");
         }
-        if (PausedUpdate.isPausedOrRolledBack(service)) {
+        if (service.hasFailedUpdate()) {
             return Optional.of("is skipped because its last update failed. Run `skep apply` to fix it");
         }
-        boolean accepted = Values.textOf(resourceState.outputs(), RespreadService.ACCEPTED_SPREAD)
-                .filter(spread.fingerprint()::equals)
-                .isPresent();
-        return accepted
+        return ObjectOutputs.of(resourceState.outputs()).acceptedSpread().equals(spread.fingerprint())
                 ? Optional.of("is unevenly spread, but the swarm chose this placement in the last rebalance")
                 : Optional.empty();
     }
 
-    private static SortedMap<String, Long> countsByHostname(TaskSpread spread, List<ObjectNode> nodes) {
+    private static SortedMap<String, Long> countsByHostname(TaskSpread spread, List<NodeView> nodes) {
         SortedMap<String, Long> counts = new TreeMap<>();
-        nodes.forEach(node -> Optional.ofNullable(
-                        spread.counts().get(node.path("ID").asString("")))
-                .ifPresent(count ->
-                        counts.put(node.path("Description").path("Hostname").asString("?"), count)));
+        nodes.forEach(node -> Optional.ofNullable(spread.counts().get(node.id()))
+                .ifPresent(count -> counts.put(node.displayName(), count)));
         return counts;
     }
 
-    private static String updatePolicy(JsonNode spec) {
-        JsonNode update = spec.path("UpdateConfig");
-        long parallelism = update.path("Parallelism").asLong(1);
-        return update.path("Order").asString("stop-first") + ", "
-                + (parallelism == 0 ? "all at once" : parallelism + " at a time");
-    }
-
-    private static boolean hasName(JsonNode service, String name) {
-        return service.path("Spec").path("Name").asString("").equals(name);
+    private static String updatePolicy(SwarmService service) {
+        long parallelism = service.updateParallelism();
+        return service.updateOrder() + ", " + (parallelism == 0 ? "all at once" : parallelism + " at a time");
     }
 }

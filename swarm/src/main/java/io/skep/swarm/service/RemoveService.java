@@ -1,38 +1,30 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.spec.Services;
-import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
-public record RemoveService(Address address) implements Step {
+public record RemoveService(Address address) implements ObjectStep {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Set<String> TERMINAL_STATES =
-            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {
-        return "Remove service " + ObjectNames.dockerName(address);
+        return "Remove service " + dockerName();
     }
 
     @Override
@@ -49,7 +41,7 @@ public record RemoveService(Address address) implements Step {
         if (id.isPresent()) {
             context.poll(
                     TIMEOUT,
-                    "Tasks of the removed service " + ObjectNames.dockerName(address) + " did not stop",
+                    "Tasks of the removed service " + dockerName() + " did not stop",
                     () -> Managers.executeOnce(context, manager -> checkTasksStopped(manager, id.get())));
         }
         return Entries.NONE;
@@ -57,33 +49,27 @@ public record RemoveService(Address address) implements Step {
 
     private Optional<String> remove(EngineApi manager, ApplyContext context)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = Services.find(manager, ObjectNames.dockerName(address))
-                .filter(found -> OwnerLabels.unmanagedReason(
-                                found.path("Spec").path("Labels"),
-                                context.ownership(),
-                                context.outputs(address),
-                                ServiceType.ID,
-                                found.path("ID").asString(""))
-                        .isEmpty());
-        if (service.isEmpty()) {
-            return Optional.empty();
+        Optional<String> id = SwarmService.named(manager, dockerName())
+                .filter(service -> service.foreignReason(context.ownership(), context.outputs(address))
+                        .isEmpty())
+                .map(SwarmService::id);
+        if (id.isPresent()) {
+            manager.delete(ApiPath.to("/services", id.get()));
         }
-        String id = service.get().path("ID").asString("");
-        manager.delete(ApiPath.to("/services", id));
-        return Optional.of(id);
+        return id;
     }
 
     private Optional<Boolean> checkTasksStopped(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        Set<String> busyNodes = Services.allTasks(manager, ObjectNames.dockerName(address), id).stream()
-                .filter(task -> !TERMINAL_STATES.contains(task.state()))
-                .map(TaskSnapshot::nodeId)
+        // The engine rejects a filter on a service that was removed, so the tasks are found by the prefix of their
+        // names.
+        Set<String> busyNodes = SwarmTask.matching(manager, Map.of("name", List.of(dockerName() + "."))).stream()
+                .filter(task -> task.serviceId().equals(id) && !task.hasEnded())
+                .map(SwarmTask::nodeId)
                 .collect(Collectors.toSet());
         // The swarm lists the tasks of a node that is down as running until the node returns.
         boolean hasActiveTasks = !busyNodes.isEmpty()
-                && manager.list(ApiPath.to("/nodes")).stream()
-                        .anyMatch(node -> busyNodes.contains(node.path("ID").asString(""))
-                                && !node.at("/Status/State").asString("").equals("down"));
+                && manager.nodes().stream().anyMatch(node -> busyNodes.contains(node.id()) && !node.isDown());
         return hasActiveTasks ? Optional.empty() : Optional.of(true);
     }
 }

@@ -3,16 +3,20 @@ package io.skep.swarm.service;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.network.NetworkType;
+import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.service.spec.NetworkMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.spec.ServiceSpec.Mount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,8 +35,8 @@ import java.util.stream.Stream;
 record ServiceCopy(CopyContext copy) {
 
     /** The constraint keys that identify a node, each with the output that has the real node's value. */
-    private static final Map<String, String> NODE_IDENTITIES =
-            Map.of("node.id", "node_id", "node.ip", "address", "node.hostname", "hostname");
+    private static final Map<String, Function<NodeOutputs, Optional<String>>> NODE_IDENTITIES = Map.of(
+            "node.id", NodeOutputs::nodeId, "node.ip", NodeOutputs::address, "node.hostname", NodeOutputs::hostname);
 
     private static final Set<String> ENGINE_SOCKETS = Set.of("/var/run/docker.sock", "/run/docker.sock");
     private static final String HOST_NETWORK = "Services are not attached to their hosts' networks.";
@@ -41,21 +46,19 @@ record ServiceCopy(CopyContext copy) {
         if (copy.simulated()) {
             return spec;
         }
-        spec = copy.withLocalLogs(spec, Values.textOf(Values.entriesOf(spec, "log"), "driver"), "log");
+        spec = copy.withLocalLogs(spec, ServiceSpec.of(spec).log().flatMap(ServiceSpec.Log::driver), "log");
         return withoutResourceNeeds(withoutOutsideMounts(withoutHostNetwork(spec)));
     }
 
     /** Returns a stand-in for each network, secret and config that the service uses. */
     static List<Resource> standIns(Entries spec) {
-        List<Address> used = new ArrayList<>(NetworkMapper.dependencies(spec));
-        used.removeIf(network -> network.is(Kinds.NETWORK) && NetworkType.isPredefined(network));
-        for (String kind : List.of(Kinds.SECRET, Kinds.CONFIG)) {
-            for (Value item : Values.itemsOf(spec, kind)) {
-                if (item instanceof Entries block) {
-                    Values.textOf(block, "source")
-                            .ifPresent(source -> used.add(ObjectNames.resolveReference(kind, source)));
-                }
-            }
+        ServiceSpec service = ServiceSpec.of(spec);
+        List<Address> used = new ArrayList<>(service.networks());
+        used.removeIf(NetworkType::isPredefined);
+        for (ContentKind kind : ContentKind.values()) {
+            service.files(kind).stream()
+                    .filter(file -> !file.source().isEmpty())
+                    .forEach(file -> used.add(ObjectNames.resolveReference(kind.keyword(), file.source())));
         }
         return used.stream()
                 .map(address -> new Resource(
@@ -70,18 +73,22 @@ record ServiceCopy(CopyContext copy) {
 
     /** Points constraints that name a real node at its copy, and records the placement that the copy cannot try. */
     private Entries withCopiedNodes(Entries real) {
-        Placement placement = Placement.of(real);
-        Entries reservations = Values.entriesOf(Values.entriesOf(real, "resources"), "reservations");
+        ServiceSpec service = ServiceSpec.of(real);
+        Placement placement = Placement.of(service);
         boolean needsHardware = placement.claim().reserves()
                 || !placement.platforms().isEmpty()
                 || placement.constraints().stream()
                         .anyMatch(constraint -> constraint.key().equalsIgnoreCase("node.platform.arch"));
         if (copy.simulated()
                 && ((needsHardware && !copy.isRealClusterSimulated())
-                        || !Values.entriesOf(reservations, "generic").entries().isEmpty())) {
+                        || !service.resources()
+                                .reservations()
+                                .generic()
+                                .entries()
+                                .isEmpty())) {
             copy.note("Placement by architecture or by reserved resources is not tried.");
         }
-        if (!(real.get("constraints") instanceof Value.Items(List<Value> constraints))) {
+        if (!(service.rawConstraints() instanceof Value.Items(List<Value> constraints))) {
             return real;
         }
         return real.with(
@@ -97,17 +104,17 @@ record ServiceCopy(CopyContext copy) {
 
     private Stream<Value> forCopy(Constraint constraint, Value original) {
         String key = constraint.key().toLowerCase(Locale.ROOT);
-        String output = NODE_IDENTITIES.get(key);
+        Function<NodeOutputs, Optional<String>> output = NODE_IDENTITIES.get(key);
         if (output == null) {
             return Stream.of(original);
         }
         Optional<String> host = copy.state().resources().values().stream()
                 .filter(stored -> stored.address().is(Kinds.NODE))
-                .filter(node -> Values.textOf(node.outputs(), output)
+                .filter(node -> output.apply(NodeOutputs.of(node.outputs()))
                         .filter(constraint.expected()::equalsIgnoreCase)
                         .isPresent())
                 .flatMap(node -> copy.state().resource(node.address().host()).stream())
-                .flatMap(stored -> Values.textOf(stored.spec(), "name").stream())
+                .flatMap(stored -> HostOutputs.of(stored.spec()).name().stream())
                 .findFirst();
         if (host.isEmpty() && key.equals("node.ip")) {
             copy.note("Placement by address range is left out.");
@@ -138,18 +145,19 @@ record ServiceCopy(CopyContext copy) {
                 real,
                 "mount",
                 "Bind mounts and cluster volumes are left out.",
-                item -> item instanceof Entries mount
-                        && !Set.of("volume", "tmpfs")
-                                .contains(Values.textOf(mount, "type").orElse("volume"))
-                        && !ENGINE_SOCKETS.contains(
-                                Values.textOf(mount, "source").orElse("")));
+                item -> item instanceof Entries mount && reachesOutside(Mount.of(mount)));
         List<Value> mounts = new ArrayList<>(Values.itemsOf(spec, "mount"));
         mounts.replaceAll(item -> item instanceof Entries mount ? withEmptyVolume(mount) : item);
         return mounts.isEmpty() ? spec : spec.with("mount", new Value.Items(mounts));
     }
 
+    private static boolean reachesOutside(Mount mount) {
+        return !Set.of("volume", "tmpfs").contains(mount.type())
+                && !ENGINE_SOCKETS.contains(mount.source().orElse(""));
+    }
+
     private Entries withEmptyVolume(Entries mount) {
-        if (Values.textOf(mount, "type").orElse("volume").equals("volume")) {
+        if (Mount.of(mount).type().equals("volume")) {
             copy.note("Volumes start empty.");
         }
         return copy.removeWithin(

@@ -1,7 +1,6 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -9,12 +8,11 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.UnsupportedFields;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.secret.ContentKind;
-import io.skep.swarm.service.spec.NetworkMapper;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the services of an existing swarm to topology blocks. Makes no changes to the swarm.
@@ -48,21 +45,15 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
     private static final Set<String> ENGINE_MANAGED_FIELDS =
             Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
 
-    /** Returns all services in the swarm, regardless of who created them. */
-    public static List<ObjectNode> listServices(EngineReader manager) throws RemoteException, InterruptedException {
-        return manager.list(ApiPath.to("/services"));
-    }
-
     /** Converts one service. */
-    public AdoptedResource convert(ObjectNode service) {
-        Address address =
-                Address.of(Kinds.SERVICE, service.path("Spec").path("Name").asString(""));
+    public AdoptedResource convert(SwarmService service) {
+        Address address = Address.of(Kinds.SERVICE, service.name());
         Entries observed = keepUntaggedDigest(service, observe(service, COMPOSE_SPELLING));
         Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
         Map<String, String> networkIds = new TreeMap<>();
-        NetworkMapper.ids(service).forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
+        service.networkIds().forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
-                service.path("Spec"),
+                service.spec(),
                 ServiceDocument.patch(
                         EngineJson.object(),
                         address,
@@ -73,29 +64,24 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
         Entries desired = ServiceDocument.normalize(NonDefaultValues.withDefaults(ServiceSchema.SCHEMA, body));
         unsupported.addAll(
                 UnsupportedFields.describeDifferences(ServiceSchema.SCHEMA, desired, observe(service, desired)));
-        return new AdoptedResource(
-                address, ServiceSchema.SCHEMA, body, service.path("ID").asString(""), unsupported);
+        return new AdoptedResource(address, ServiceSchema.SCHEMA, body, service.id(), unsupported);
     }
 
-    private Entries observe(ObjectNode service, Entries reference) {
+    private Entries observe(SwarmService service, Entries reference) {
         Map<String, String> names = new HashMap<>();
         secretsAndConfigs
                 .values()
-                .forEach(outputsByName -> outputsByName.forEach((name, outputs) ->
-                        Values.textOf(outputs, ContentKind.ID).ifPresent(id -> names.put(id, name))));
-        return ServiceDocument.read(service, reference, networks, names);
+                .forEach(outputsByName -> outputsByName.forEach(
+                        (name, outputs) -> ObjectOutputs.of(outputs).id().ifPresent(id -> names.put(id, name))));
+        return ServiceDocument.read(service.json(), reference, networks, names);
     }
 
     /**
      * Keeps the digest of an image that has no tag. A digest after a tag is dropped, because the engine added it and
      * the user did not.
      */
-    private static Entries keepUntaggedDigest(ObjectNode service, Entries observed) {
-        String image = service.path("Spec")
-                .path("TaskTemplate")
-                .path("ContainerSpec")
-                .path("Image")
-                .asString("");
+    private static Entries keepUntaggedDigest(SwarmService service, Entries observed) {
+        String image = service.image();
         String name = image.substring(image.lastIndexOf('/') + 1);
         return name.matches("[^:@]*@.*") ? observed.with("image", Values.text(image)) : observed;
     }

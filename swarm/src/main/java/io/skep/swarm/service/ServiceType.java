@@ -4,24 +4,20 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
-import io.skep.plans.core.model.Capabilities.Listing;
-import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -30,38 +26,36 @@ import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.build.PruneImages;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.manager.AdoptionCheck;
-import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.OwnedObjects;
 import io.skep.swarm.network.Networks;
+import io.skep.swarm.object.SwarmObjectType;
 import io.skep.swarm.service.rollout.ConvergeService;
-import io.skep.swarm.service.spec.FileMapper;
 import io.skep.swarm.service.spec.JobRun;
-import io.skep.swarm.service.spec.NetworkMapper;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
-import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
 
 /** The resource type {@code service}: a set of tasks that the swarm keeps running. */
-public final class ServiceType implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Rehearsable {
-
-    /** The name of the output that holds the service ID. */
-    static final String ID = "service_id";
+public final class ServiceType extends SwarmObjectType<SwarmService>
+        implements Pinning, Importing, Diffing, Rehearsable {
 
     /** The observed value that only a failed job has. */
     private static final String LAST_RUN = "last_run";
+
+    public ServiceType() {
+        super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
+    }
 
     /** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
@@ -69,20 +63,14 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
                 new ServiceType(), ServiceType::references, ServiceValidator::validate, ServiceDocument::normalize);
     }
 
-    /** Returns the networks that a spec refers to. */
-    public static List<Address> networks(Entries spec) {
-        return NetworkMapper.dependencies(spec);
-    }
-
     private static Collection<Address> references(Entries body) {
-        SortedSet<Address> dependencies = FileMapper.dependencies(body);
-        dependencies.addAll(NetworkMapper.dependencies(body));
-        return dependencies;
+        ServiceSpec spec = ServiceSpec.of(body);
+        return Stream.concat(spec.contents().stream(), spec.networks().stream()).toList();
     }
 
-    @Override
-    public String kind() {
-        return "service";
+    /** Returns whether this state manages a service, either by its ownership labels or because it was imported. */
+    public static boolean isManaged(ReadContext context, SwarmService service) {
+        return OwnerLabels.isManaged(service.labels(), context, Kinds.SERVICE, SwarmService.ID, service.id());
     }
 
     @Override
@@ -101,59 +89,33 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
     }
 
     @Override
-    public Schema schema() {
-        return ServiceSchema.SCHEMA;
+    protected List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
+        return SwarmService.list(manager);
     }
 
     @Override
-    public List<String> outputNames() {
-        return List.of(ID, "name");
-    }
-
-    @Override
-    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        return Managers.read(context, manager -> read(manager, context, target));
-    }
-
-    /** Returns whether this state manages a service, either by its ownership labels or because it was imported. */
-    public static boolean isManaged(ReadContext context, ObjectNode service) {
-        return OwnerLabels.isManaged(
-                service.path("Spec").path("Labels"),
-                context,
-                "service",
-                ID,
-                service.path("ID").asString(""));
-    }
-
-    private static Observed read(EngineReader manager, ReadContext context, RefreshTarget target)
+    protected Optional<SwarmService> find(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
-        String name = ObjectNames.dockerName(target.address());
-        Optional<ObjectNode> service = Services.find(manager, name);
-        if (service.isEmpty()) {
-            return new Observed.Absent();
-        }
-        Optional<String> unmanagedReason = OwnerLabels.unmanagedReason(
-                service.get().path("Spec").path("Labels"),
-                context.ownership(),
-                target.outputs(),
-                ID,
-                service.get().path("ID").asString(""));
-        if (unmanagedReason.isPresent()) {
-            return new Observed.Foreign("service " + name + " already exists, and " + unmanagedReason.get());
-        }
+        return SwarmService.named(manager, ObjectNames.dockerName(target.address()));
+    }
+
+    @Override
+    protected String describeConflict(Address address, SwarmService service, String reason) {
+        return "service " + service.name() + " already exists, and " + reason;
+    }
+
+    @Override
+    protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmService service)
+            throws RemoteException, InterruptedException {
+        ServiceSpec spec = ServiceSpec.of(target.spec());
         Entries values = ServiceDocument.read(
-                service.get(),
+                service.json(),
                 target.spec(),
-                Networks.referencesById(
-                        manager, context, NetworkMapper.references(target.spec()), NetworkMapper.ids(service.get())),
-                ServiceReferences.contentReferencesById(context, target.spec()));
+                Networks.referencesById(manager, context, spec.networkReferences(), service.networkIds()),
+                ServiceReferences.contentReferencesById(context, spec));
         // A job that failed under another tool is not run by surprise.
-        boolean failed = target.outputs().get(OwnerLabels.IMPORTED) instanceof Value.Nothing
-                && JobRun.isFailedJob(manager, service.get());
-        return new Observed.Present(
-                failed ? values.with(LAST_RUN, Values.text("failed")) : values,
-                OwnerLabels.keepImportedFlag(
-                        target.outputs(), outputs(service.get().path("ID").asString(""), name)));
+        boolean failed = !ObjectOutputs.of(target.outputs()).imported() && JobRun.isFailedJob(manager, service);
+        return failed ? values.with(LAST_RUN, Values.text("failed")) : values;
     }
 
     @Override
@@ -171,10 +133,6 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
         return new ImagePinner(context, desired, target).pin(observed);
     }
 
-    static Entries outputs(String id, String name) {
-        return Entries.NONE.with(ID, Values.text(id)).with("name", Values.text(name));
-    }
-
     /**
      * Returns a difference if a secret, config or network that the service uses is recreated, because the service must
      * switch to the new object.
@@ -182,7 +140,7 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         String kind = dependencyChange.address().kind();
-        boolean isNetwork = kind.equals("network");
+        boolean isNetwork = kind.equals(Kinds.NETWORK);
         boolean recreated = dependencyChange instanceof Change.Create
                 || (dependencyChange instanceof Change.Replace replace
                         && (replace.createBeforeDestroy() || !isNetwork));
@@ -198,46 +156,20 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
     @Override
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
-        return Optional.of(AdoptionCheck.readForImport(
-                this,
-                context,
-                target,
-                id,
-                ID,
-                (manager, name) -> Services.find(manager, name)
-                        .map(service -> service.path("ID").asString(""))));
-    }
-
-    @Override
-    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
-        return AdoptionCheck.moveRefusal(from, to);
-    }
-
-    @Override
-    public List<OwnedResource> listOwned(ReadContext context) throws RemoteException, InterruptedException {
-        return OwnedObjects.list(
-                context,
-                ApiPath.to("/services"),
-                service -> OwnerLabels.toOwnedResource(
-                        service.path("Spec").path("Labels"),
-                        context.ownership(),
-                        kind(),
-                        outputs(
-                                service.path("ID").asString(""),
-                                service.path("Spec").path("Name").asString(""))));
+        return Optional.of(importByName(context, target, id, SwarmService::named));
     }
 
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         Entries spec = resource.spec();
         return switch (dependency.kind()) {
-            case "swarm" -> Coupling.REPLACED;
+            case Kinds.SWARM -> Coupling.REPLACED;
             case NodeImagesType.KIND -> Coupling.SURVIVES;
-            case ImageType.KIND -> Coupling.replacedIf(spec.get("image").equals(ImageType.nameOf(dependency)));
-            case "volume" ->
-                Coupling.replacedIf(Values.itemsOf(spec, "mount").stream()
-                        .anyMatch(mount -> mount instanceof Entries entries
-                                && entries.get("type").equals(Values.text("cluster"))));
+            case ImageType.KIND ->
+                Coupling.replacedIf(ServiceSpec.of(spec).rawImage().equals(ImageType.nameOf(dependency)));
+            case Kinds.VOLUME ->
+                Coupling.replacedIf(
+                        ServiceSpec.of(spec).mounts().stream().anyMatch(ServiceSpec.Mount::isClusterVolume));
             default -> Coupling.replacedIf(references(spec).contains(dependency));
         };
     }
@@ -257,7 +189,8 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
                 new UpdateService(address, after, RemovedFields.of(update.differences())),
                 new ConvergeService(address, after)));
         if (ImageType.isUsedBy(after)) {
-            steps.add(new PruneImages(address, Entries.NONE.with("image", after.get("image"))));
+            steps.add(new PruneImages(
+                    address, Entries.NONE.with("image", ServiceSpec.of(after).rawImage())));
         }
         return steps;
     }
@@ -270,17 +203,11 @@ public final class ServiceType implements ResourceType, Pinning, Listing, Import
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
-                "CreateService",
-                CreateService.class,
-                "UpdateService",
-                UpdateService.class,
-                "ConvergeService",
-                ConvergeService.class,
-                "RespreadService",
-                RespreadService.class,
-                "PruneImages",
-                PruneImages.class,
-                "RemoveService",
-                RemoveService.class);
+                "CreateService", CreateService.class,
+                "UpdateService", UpdateService.class,
+                "ConvergeService", ConvergeService.class,
+                "RespreadService", RespreadService.class,
+                "PruneImages", PruneImages.class,
+                "RemoveService", RemoveService.class);
     }
 }

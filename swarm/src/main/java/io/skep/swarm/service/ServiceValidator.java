@@ -1,44 +1,110 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Constraint;
-import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/**
- * Reports service settings that the swarm would reject in the middle of an apply, with their location in the topology.
- */
-final class ServiceValidator {
-
-    private ServiceValidator() {}
+/** Reports service settings that the swarm would reject in the middle of an apply, or would not honor. */
+record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
 
     static void validate(EvaluatedBlock block) {
-        ModeMapper.validate(block);
-        if (block.body().get("image") instanceof Value.Text(String image) && !new ImageName(image).isWellFormed()) {
-            reportInvalid(
-                    block,
-                    "image",
-                    "\"" + image + "\" is not a valid image name. Use a name such as "
-                            + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase.");
+        ServiceValidator validator = new ServiceValidator(block, ServiceSpec.of(block.body()));
+        validator.checkMode();
+        validator.checkImageAndConstraints();
+        validator.checkHostPorts();
+    }
+
+    private void checkMode() {
+        if (spec.maxConcurrent().isPresent() && spec.mode() != ServiceMode.REPLICATED_JOB) {
+            error(
+                    "max_concurrent",
+                    "Attribute requires a job",
+                    "max_concurrent is valid only with mode = \"replicated-job\".");
         }
-        for (Value value : Values.itemsOf(block.body(), "constraints")) {
+        if (!spec.mode().isJob()) {
+            return;
+        }
+        for (String name : List.of("update", "rollback")) {
+            if (Values.revealed(block.body().get(name)) instanceof Entries settings && !settings.equals(Entries.NONE)) {
+                error(
+                        name,
+                        "Invalid setting for a job",
+                        "a job cannot have the block " + name + " {} because its tasks run to completion.");
+            }
+        }
+        if (spec.restartCondition().equals(Optional.of("any"))) {
+            error(
+                    "restart",
+                    "Invalid setting for a job",
+                    "a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".");
+        }
+    }
+
+    private void checkImageAndConstraints() {
+        spec.plainImage()
+                .filter(image -> !new ImageName(image).isWellFormed())
+                .ifPresent(
+                        image -> error(
+                                "image",
+                                "Invalid image",
+                                "\"" + image + "\" is not a valid image name. Use a name such as "
+                                        + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase."));
+        List<Value> constraints =
+                Values.revealed(spec.rawConstraints()) instanceof Value.Items(var items) ? items : List.of();
+        for (Value value : constraints) {
             if (value instanceof Value.Text(String constraint)
                     && Constraint.parse(constraint).isEmpty()) {
-                reportInvalid(
-                        block,
+                error(
                         "constraints",
+                        "Invalid constraints",
                         "\"" + constraint + "\" must contain == or !=, as in \"node.role == worker\".");
             }
         }
     }
 
-    private static void reportInvalid(EvaluatedBlock block, String attribute, String detail) {
-        block.diagnostics()
-                .error(
-                        "Invalid " + attribute,
-                        block.address() + ": " + detail,
-                        block.sourceRanges().getOrDefault(attribute, block.range()));
+    /** Warns about the ports that the engine would drop. See {@link ServiceSpec.Port#sharesHostTargetWith}. */
+    private void checkHostPorts() {
+        Map<String, List<String>> publishedByTarget = new LinkedHashMap<>();
+        for (ServiceSpec.Port port : ServiceSpec.plainPorts(block.body())) {
+            if (port.isHostMode()) {
+                publishedByTarget
+                        .computeIfAbsent(port.target() + "/" + port.protocol(), _ -> new ArrayList<>())
+                        .add(port.published()
+                                .filter(number -> number != 0)
+                                .map(String::valueOf)
+                                .orElse("a random port"));
+            }
+        }
+        publishedByTarget.forEach((target, published) -> {
+            if (published.size() > 1) {
+                block.diagnostics()
+                        .add(
+                                Diagnostic.warning(
+                                                "Host-mode ports share a target",
+                                                block.address() + " publishes " + target + " in host mode as "
+                                                        + String.join(" and ", published)
+                                                        + ". Docker Engine publishes only one host-mode port for each target and protocol, so only "
+                                                        + published.getLast() + " will respond.",
+                                                block.range())
+                                        .withHint(
+                                                "Give each port its own target, or publish the others through the routing mesh (mode \"ingress\")."));
+            }
+        });
+    }
+
+    private void error(String attribute, String summary, String detail) {
+        ClusterBlock.error(block, attribute, summary, block.address() + ": " + detail);
     }
 }

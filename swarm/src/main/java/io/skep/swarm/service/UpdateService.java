@@ -2,24 +2,25 @@ package io.skep.swarm.service;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ApiVersionCheck;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.rollout.PausedUpdate;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
-import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.ServiceSpec;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -32,16 +33,11 @@ import tools.jackson.databind.node.ObjectNode;
 public record UpdateService(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removed) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+        @JsonProperty("dropped") Entries removed) implements ObjectStep {
 
     @Override
     public String title() {
-        return "Update service " + ObjectNames.dockerName(address);
+        return "Update service " + dockerName();
     }
 
     @Override
@@ -53,20 +49,12 @@ public record UpdateService(
     static Entries update(EngineApi manager, ApplyContext context, Address address, Entries desired, Entries removed)
             throws RemoteException, InterruptedException {
         String name = ObjectNames.dockerName(address);
-        ObjectNode service = Services.find(manager, name)
+        SwarmService service = SwarmService.named(manager, name)
                 .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
-        ServiceReferences references = ServiceReferences.resolve(manager, context, desired);
-        String id = service.path("ID").asString("");
-        ServiceRequestOptions options = ServiceRequestOptions.of(
-                manager,
-                context,
-                desired,
-                service.path("Spec")
-                        .path("TaskTemplate")
-                        .path("ContainerSpec")
-                        .path("Image")
-                        .asString(""));
+        ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
+        String id = service.id();
+        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, service.image());
         boolean failedJob = JobRun.isFailedJob(manager, service);
         manager.updateSpec(
                 ApiPath.to("/services", id),
@@ -74,20 +62,25 @@ public record UpdateService(
                 (current, spec) -> {
                     RemovedFields.removeFrom(spec, removed);
                     ServiceDocument.patch(spec, address, options.spec(), references, context.ownership());
-                    return forceIfPaused(current, spec);
+                    return forceIfPaused(new SwarmService(current), spec);
                 },
-                current -> failedJob || PausedUpdate.isPausedOrRolledBack(current),
+                current -> failedJob || new SwarmService(current).hasFailedUpdate(),
                 options.auth());
-        return ServiceType.outputs(id, name);
+        return service.outputs();
     }
 
     /**
      * Forces an update if the last one was paused and the spec is unchanged. The swarm retries the tasks of a paused
      * update only when their template changes.
      */
-    private static ObjectNode forceIfPaused(ObjectNode service, ObjectNode spec) {
-        return PausedUpdate.isPaused(service) && EngineJson.isEquivalent(spec, service.path("Spec"))
-                ? PausedUpdate.forceUpdate(spec)
-                : spec;
+    private static ObjectNode forceIfPaused(SwarmService service, ObjectNode spec) {
+        return service.isUpdatePaused() && EngineJson.isEquivalent(spec, service.spec()) ? forceUpdate(spec) : spec;
+    }
+
+    /** Modifies a spec so that the swarm replaces all tasks, as {@code docker service update --force} does. */
+    static ObjectNode forceUpdate(ObjectNode spec) {
+        ObjectNode task = DocumentWriter.getOrCreateObject(spec, "TaskTemplate");
+        task.put("ForceUpdate", task.path("ForceUpdate").asLong(0) + 1);
+        return spec;
     }
 }

@@ -3,16 +3,20 @@ package io.skep.swarm.stack;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeFiles;
 import io.skep.swarm.compose.ComposeNormalizer;
@@ -21,18 +25,24 @@ import io.skep.swarm.compose.ComposeSchema;
 import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.FilePaths;
-import io.skep.swarm.compose.Profiles;
 import io.skep.swarm.compose.SensitiveMarks;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.PortsConverter;
 import io.skep.swarm.stack.convert.ServiceKeys;
 import io.skep.swarm.stack.convert.StackConverter;
 import io.skep.swarm.stack.convert.StackModel;
+import io.skep.swarm.stack.convert.StackSpec;
 import io.skep.swarm.stack.convert.UnsupportedKeys;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +87,8 @@ public final class StackBlock implements BlockType {
             Attribute.optional(
                     "wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."));
 
+    private static final SpecReader<StackSpec> READER = SpecReader.of(StackSpec.class, SCHEMA);
+
     @Override
     public String name() {
         return "stack";
@@ -110,27 +122,27 @@ public final class StackBlock implements BlockType {
         diagnostics.forEach(diagnostic -> block.diagnostics().add(marks.explain(diagnostic)));
         if (marks.isUsed() && !diagnostics.hasErrors()) {
             List<Resource> expected = load(block.withDiagnostics(new Diagnostics()), new SensitiveMarks(false));
-            SubstitutionCheck.compare(resources, expected, block, marks);
+            checkSubstitutions(resources, expected, block, marks);
         }
         return block.diagnostics().hasErrors() && marks.isUsed() ? List.of() : resources;
     }
 
     private static List<Resource> load(EvaluatedBlock block, SensitiveMarks marks) {
-        Entries body = block.body();
+        StackSpec spec = READER.read(block.body());
         SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
-        List<String> paths = composePaths(body.get("compose"));
+        List<String> paths = composePaths(spec.compose());
         if (paths.isEmpty()) {
             block.diagnostics()
                     .error(
                             "Incorrect value type",
                             "\"compose\" must be a file path or a list of file paths"
-                                    + (OpaqueValues.containsSecret(body.get("compose"))
+                                    + (OpaqueValues.containsSecret(spec.compose())
                                             ? ", and cannot be sensitive."
                                             : "."),
                             composeLocation);
             return List.of();
         }
-        Value environment = body.get("environment");
+        Value environment = spec.environment();
         if (OpaqueValues.containsUnknown(environment)) {
             block.diagnostics()
                     .error(
@@ -160,15 +172,14 @@ public final class StackBlock implements BlockType {
         if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
             return List.of();
         }
-        UnsupportedKeys unsupportedKeys =
-                new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), block.diagnostics());
+        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(spec.strict(), block.diagnostics());
         StackModel stack = new StackModel(
-                Profiles.filter(model, Values.textsOf(body, "profiles")),
+                withActiveProfiles(model, spec.profiles()),
                 new StackNames(block.address()),
                 variables,
                 reader,
                 unsupportedKeys);
-        return new StackConverter(stack, block, FilePaths.directoryOf(paths.getFirst())).convert(body.get("wait"));
+        return new StackConverter(stack, block, spec, FilePaths.directoryOf(paths.getFirst())).convert();
     }
 
     private static List<String> composePaths(Value compose) {
@@ -179,5 +190,71 @@ public final class StackBlock implements BlockType {
                         : Optional.<String>empty().stream())
                 .toList();
         return paths.size() == values.size() ? paths : List.of();
+    }
+
+    /**
+     * Refuses a sensitive variable where the Compose loader would have to interpret its value or show it, as in a name, a
+     * key or a command that is split into words. It finds those places by comparing the stack that was loaded with marks
+     * to the one that was loaded with the values.
+     */
+    private static void checkSubstitutions(
+            List<Resource> marked, List<Resource> expected, EvaluatedBlock block, SensitiveMarks marks) {
+        Map<Address, Entries> specs = new TreeMap<>();
+        expected.forEach(resource -> specs.put(resource.address(), resource.spec()));
+        for (Resource resource : marked) {
+            Entries spec = specs.remove(resource.address());
+            Optional<String> attribute = spec == null ? Optional.of("name") : firstDifference(resource.spec(), spec);
+            if (attribute.isPresent()) {
+                block.diagnostics()
+                        .add(marks.explain(
+                                sensitiveError("\"" + attribute.get() + "\" of " + resource.address(), block)));
+                return;
+            }
+        }
+        if (!specs.isEmpty()) {
+            block.diagnostics().add(sensitiveError("Which resources the stack has", block));
+        }
+    }
+
+    private static Optional<String> firstDifference(Entries marked, Entries expected) {
+        return marked.overlaidWith(expected).entries().keySet().stream()
+                .filter(name -> !comparable(marked.get(name)).equals(comparable(expected.get(name))))
+                .findFirst();
+    }
+
+    /** Sorts lists, because secrets sort differently from their contents. */
+    private static Value comparable(Value value) {
+        Value revealed = OpaqueValues.mapElements(Values.revealed(value), StackBlock::comparable);
+        return revealed instanceof Items(var items)
+                ? new Items(items.stream()
+                        .sorted(Comparator.comparing(ValuePrinter::print))
+                        .toList())
+                : revealed;
+    }
+
+    private static Diagnostic sensitiveError(String subject, EvaluatedBlock block) {
+        return Diagnostic.error(
+                        "Sensitive value not allowed",
+                        subject + " depends on a sensitive variable that skep would have to show or interpret.",
+                        block.sourceRanges().getOrDefault("environment", block.range()))
+                .withHint("Use the variable only inside values, and write a command as a list."
+                        + " If it is no secret, pass it with nonsensitive(...).");
+    }
+
+    /**
+     * Returns the model without the services whose profiles are not active. A service without profiles stays.
+     *
+     * @param active the active profiles; {@code *} activates all
+     */
+    private static Mapping withActiveProfiles(Mapping model, Collection<String> active) {
+        SequencedMap<String, Entry> enabled = new LinkedHashMap<>();
+        Mapping services = model.mapping("services");
+        services.entries().forEach((name, entry) -> {
+            List<String> profiles = entry.value() instanceof Mapping service ? service.texts("profiles") : List.of();
+            if (profiles.isEmpty() || active.contains("*") || profiles.stream().anyMatch(active::contains)) {
+                enabled.put(name, entry);
+            }
+        });
+        return services.entries().isEmpty() ? model : model.with("services", new Mapping(enabled, services.range()));
     }
 }

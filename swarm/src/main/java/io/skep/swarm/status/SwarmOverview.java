@@ -3,12 +3,11 @@ package io.skep.swarm.status;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListingEngineReader;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.spec.Services;
-import io.skep.swarm.service.spec.TaskSnapshot;
 import io.skep.swarm.task.TaskInfo;
 import io.skep.swarm.task.TaskListing;
 import java.util.HashMap;
@@ -149,8 +148,8 @@ public record SwarmOverview(
         Map<String, Rollout> rollouts = new HashMap<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
             if (UNFINISHED.contains(service.at("/UpdateStatus/State").asString(""))) {
-                long updated = Services.currentTasks(manager, service.path("ID").asString("")).stream()
-                        .filter(TaskSnapshot::isRunning)
+                long updated = SwarmTask.upToDate(manager, service.path("ID").asString("")).stream()
+                        .filter(SwarmTask::runsAsDesired)
                         .count();
                 rollouts.put(
                         service.at("/Spec/Name").asString(""),

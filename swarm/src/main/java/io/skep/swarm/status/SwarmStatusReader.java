@@ -6,6 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.HostEngines;
@@ -138,7 +139,7 @@ public final class SwarmStatusReader {
                     .toList();
             statuses.add(new ServiceStatus(
                     spec.path("Name").asString(""),
-                    ServiceType.isManaged(context, service),
+                    ServiceType.isManaged(context, new SwarmService(service)),
                     TaskCounts.modeName(spec.path("Mode")),
                     TaskCounts.actualCount(spec.path("Mode"), serviceTasks),
                     TaskCounts.desiredCount(spec.path("Mode"), serviceTasks),

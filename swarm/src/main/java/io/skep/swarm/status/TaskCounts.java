@@ -1,6 +1,6 @@
 package io.skep.swarm.status;
 
-import io.skep.swarm.service.spec.TaskSnapshot;
+import io.skep.swarm.document.SwarmTask;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -43,8 +43,7 @@ final class TaskCounts {
             case "global" -> globalSlots(tasks);
             default ->
                 tasks.stream()
-                        .filter(task -> desiredState(task).equals("complete")
-                                || TaskSnapshot.of(task).hasFailed())
+                        .filter(task -> desiredState(task).equals("complete") || new SwarmTask(task).hasFailed())
                         .map(TaskFailures::slot)
                         .distinct()
                         .count();

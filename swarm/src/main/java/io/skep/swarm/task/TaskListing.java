@@ -3,13 +3,12 @@ package io.skep.swarm.task;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,8 +19,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * All tasks known to the managers, including task history, and the names of all services.
@@ -48,21 +45,13 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     public static TaskListing read(ReadContext context, EngineReader manager)
             throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
-            services.put(
-                    service.path("ID").asString(""),
-                    service.path("Spec").path("Name").asString(""));
-        }
+        SwarmService.list(manager).forEach(service -> services.put(service.id(), service.name()));
         SortedMap<String, String> nodes = new TreeMap<>();
-        for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
-            nodes.put(
-                    node.path("ID").asString(""),
-                    node.path("Description").path("Hostname").asString(""));
-        }
-        Map<String, Address> hosts = hostsByNodeId(context);
+        manager.nodes().forEach(node -> nodes.put(node.id(), node.hostname()));
+        Map<String, Address> nodesById = NodeOutputs.nodesById(context);
         List<TaskInfo> tasks = new ArrayList<>();
-        for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
-            tasks.add(toTaskInfo(task, services, nodes, hosts));
+        for (SwarmTask task : SwarmTask.list(manager)) {
+            tasks.add(toTaskInfo(task, services, nodes, nodesById));
         }
         tasks.sort(Comparator.comparing(TaskInfo::service)
                 .thenComparingLong(TaskInfo::slot)
@@ -72,40 +61,20 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
         return new TaskListing(services.values().stream().sorted().toList(), tasks);
     }
 
-    /** Returns the hosts that skep joined to the swarm, by node ID. */
-    private static Map<String, Address> hostsByNodeId(ReadContext context) {
-        Map<String, Address> hosts = new TreeMap<>();
-        context.outputs(Kinds.NODE)
-                .forEach((address, outputs) ->
-                        Values.textOf(outputs, "node_id").ifPresent(id -> hosts.put(id, address.host())));
-        return hosts;
-    }
-
     private static TaskInfo toTaskInfo(
-            JsonNode task, Map<String, String> services, Map<String, String> nodes, Map<String, Address> hosts) {
-        JsonNode status = task.path("Status");
-        String nodeId = task.path("NodeID").asString("");
-        String serviceId = task.path("ServiceID").asString("");
+            SwarmTask task, Map<String, String> services, Map<String, String> nodes, Map<String, Address> nodesById) {
         return new TaskInfo(
-                task.path("ID").asString(""),
-                services.getOrDefault(serviceId, serviceId),
-                task.path("Slot").asLong(0),
-                nodes.getOrDefault(nodeId, nodeId),
-                Optional.ofNullable(hosts.get(nodeId)),
-                status.path("State").asString("unknown"),
-                task.path("DesiredState").asString(""),
-                parseTimestamp(status.path("Timestamp").asString("")),
-                status.path("Err").asString(""),
-                task.path("Spec").path("ContainerSpec").path("Image").asString(""),
-                status.path("ContainerStatus").path("ContainerID").asString(""));
-    }
-
-    private static Optional<Instant> parseTimestamp(String text) {
-        try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
+                task.id(),
+                services.getOrDefault(task.serviceId(), task.serviceId()),
+                task.slotNumber(),
+                nodes.getOrDefault(task.nodeId(), task.nodeId()),
+                Optional.ofNullable(nodesById.get(task.nodeId())).map(Address::host),
+                task.state().isEmpty() ? "unknown" : task.state(),
+                task.desiredState(),
+                task.since(),
+                task.error(),
+                task.image(),
+                task.containerId());
     }
 
     /**

@@ -248,14 +248,14 @@ class BuildAndCopyTest {
         String digest = write(dockerfile);
         Entries outputs = Values.textEntries(
                 new TreeMap<>(Map.of("name", IMAGE.text(), "builder", "host.a", "context_digest", digest)));
-        return !PinnedContext.read(context, new ImageSpec(spec), new ImageOutputs(outputs), "image.app")
+        return !PinnedContext.read(context, ImageSpec.of(spec), ImageOutputs.of(outputs), "image.app")
                 .digest()
                 .equals(digest);
     }
 
     private String write(String dockerfile) throws IOException {
         Files.writeString(directory.resolve("Dockerfile"), dockerfile);
-        return ImageSpec.shortDigest(new ImageSpec(spec).files(directory));
+        return ImageSpec.shortDigest(ImageSpec.of(spec).files(directory));
     }
 
     /** Returns an archive with one character for each byte. */

@@ -80,10 +80,11 @@ class ServiceLogsTest {
                                 .nodeId()
                         + " is not available, node x7 is not available";
 
-        assertThat(MissingLines.explain(message, fleet.context))
+        assertThat(ServiceLogs.explainMissingLines(message, fleet.context))
                 .isEqualTo(
                         "some log lines are missing: host b is not available, node x7 is not available. For details, run: skep status");
-        assertThat(MissingLines.explain("something else", fleet.context)).isEqualTo("something else");
+        assertThat(ServiceLogs.explainMissingLines("something else", fleet.context))
+                .isEqualTo("something else");
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests config-only networks and the swarm networks that refer to them with {@code config_from}. */
 class ConfigNetworkTest {
@@ -224,7 +225,8 @@ class ConfigNetworkTest {
     }
 
     private Optional<? extends JsonNode> findOnHost(String name) throws Exception {
-        return ConfigNetworks.find(HostEngines.reader(fleet.context, Address.of("host", name)), "lan");
+        return SwarmNetwork.local(HostEngines.reader(fleet.context, Address.of("host", name)), "lan")
+                .map(network -> (ObjectNode) network.json());
     }
 
     private List<String> createRequests(String name) {

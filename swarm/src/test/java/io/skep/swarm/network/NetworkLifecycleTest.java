@@ -92,8 +92,8 @@ class NetworkLifecycleTest {
 
     @Test
     void every_attribute_forces_replacement() {
-        assertThat(NetworkSchema.SCHEMA.attributes()).allMatch(attribute -> attribute.replaces());
-        assertThat(NetworkSchema.SCHEMA.blocks())
+        assertThat(NetworkSpec.SCHEMA.attributes()).allMatch(attribute -> attribute.replaces());
+        assertThat(NetworkSpec.SCHEMA.blocks())
                 .allSatisfy(block -> assertThat(block.schema().attributes()).allMatch(each -> each.replaces()));
     }
 

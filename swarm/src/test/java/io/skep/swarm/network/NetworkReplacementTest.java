@@ -174,13 +174,13 @@ class NetworkReplacementTest {
 
     private static List<String> networkNames(Fleet fleet) {
         return fleet.swarmOf("a").objects("networks").stream()
-                .map(Networks::name)
+                .map(network -> new SwarmNetwork(network).name())
                 .sorted()
                 .toList();
     }
 
     private static String id(Fleet fleet, Address address) {
-        return Values.textOf(fleet.context.outputs(address), NetworkType.ID).orElseThrow();
+        return Values.textOf(fleet.context.outputs(address), SwarmNetwork.ID).orElseThrow();
     }
 
     private static Entries spec() {

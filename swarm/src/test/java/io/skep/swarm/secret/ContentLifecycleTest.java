@@ -38,9 +38,10 @@ class ContentLifecycleTest {
         fleet.context.run(create(CONFIG, PAGE));
 
         assertThat(fleet.swarmOf("a").objects("configs")).singleElement().satisfies(config -> {
-            assertThat(Contents.name(config)).matches("page-[0-9a-f]{12}");
+            assertThat(new SwarmContent(config).name()).matches("page-[0-9a-f]{12}");
             assertThat(config.path("Spec").path("Data").asString("")).isEqualTo("aGVsbG8=");
-            assertThat(Contents.labels(config).path("team").asString("")).isEqualTo("blue");
+            assertThat(new SwarmContent(config).labels().path("team").asString(""))
+                    .isEqualTo("blue");
         });
         assertThat(((Observed.Present) fleet.context.connectReadOnly(configs, CONFIG, Optional.of(PAGE))).values())
                 .isEqualTo(PAGE);
@@ -155,7 +156,7 @@ class ContentLifecycleTest {
 
         assertThat(pauses[0]).isGreaterThanOrEqualTo(3);
         assertThat(fleet.swarmOf("a").objects("secrets"))
-                .extracting(Contents::id)
+                .extracting(object -> new SwarmContent(object).id())
                 .containsExactly(Values.textOf(fleet.context.outputs(SECRET), ContentKind.ID)
                         .orElseThrow());
     }
@@ -171,7 +172,7 @@ class ContentLifecycleTest {
         fleet.context.run(List.of(new RemoveContent(SECRET)));
 
         assertThat(fleet.swarmOf("a").objects("secrets"))
-                .extracting(Contents::name)
+                .extracting(object -> new SwarmContent(object).name())
                 .containsExactly("db-other");
     }
 

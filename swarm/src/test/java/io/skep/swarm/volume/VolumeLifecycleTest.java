@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class VolumeLifecycleTest {
 
     private static final Address DATA = Address.of("volume", "data");
-    private static final Entries PLAIN = VolumeDocument.normalize(
+    private static final Entries PLAIN = VolumeSpec.normalize(
             Entries.NONE.with("driver", Values.text("csi")).with("availability", Values.text("active")));
-    private static final Entries FULL = VolumeDocument.normalize(Entries.NONE
+    private static final Entries FULL = VolumeSpec.normalize(Entries.NONE
             .with("driver", Values.text("csi"))
             .with("options", Values.textEntries(Map.of("tier", "ssd")))
             .with("labels", Values.textEntries(Map.of("team", "blue")))
@@ -51,7 +51,7 @@ class VolumeLifecycleTest {
 
     @Test
     void builds_the_create_request() {
-        assertThat(EngineJson.write(VolumeDocument.createRequest(DATA, FULL, Fleet.OWNERSHIP)))
+        assertThat(EngineJson.write(VolumeSpec.createRequest(DATA, FULL, Fleet.OWNERSHIP)))
                 .isEqualTo("""
                         {"Name":"data","Driver":"csi","DriverOpts":{"tier":"ssd"},"Labels":{"io.skep.topology":"shop",\
                         "io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001","io.skep.address":"volume.data",\
@@ -108,8 +108,8 @@ class VolumeLifecycleTest {
         assertThatThrownBy(() -> engine.put(ApiPath.to("/volumes", "data").with("version", "1"), EngineJson.object()))
                 .hasMessageContaining("update out of sequence");
 
-        assertThat(Availability.set(engine, "data", "pause")).isTrue();
-        assertThat(Availability.set(engine, "other", "pause")).isFalse();
+        assertThat(SwarmVolume.setAvailability(engine, "data", "pause")).isTrue();
+        assertThat(SwarmVolume.setAvailability(engine, "other", "pause")).isFalse();
     }
 
     @Test
@@ -174,7 +174,7 @@ class VolumeLifecycleTest {
     }
 
     private static String id(Fleet fleet) {
-        return Values.textOf(fleet.context.outputs(DATA), VolumeType.ID).orElseThrow();
+        return Values.textOf(fleet.context.outputs(DATA), SwarmVolume.ID).orElseThrow();
     }
 
     private List<Difference> differences(Fleet fleet, Entries desired, Entries prior) throws Exception {

@@ -18,7 +18,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
@@ -44,7 +45,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Samples the copy's services and managers while the change is applied: around every step, and on lab hosts several
@@ -140,16 +140,14 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
             return;
         }
         try {
-            List<ObjectNode> tasks = reached.engine().list(ApiPath.to("/tasks"));
-            for (ObjectNode service : reached.engine().list(ApiPath.to("/services"))) {
+            List<SwarmTask> tasks = SwarmTask.list(reached.engine());
+            for (SwarmService service : SwarmService.list(reached.engine())) {
                 tasks.stream()
-                        .filter(task -> task.path("ServiceID").equals(service.path("ID")))
+                        .filter(task -> task.serviceId().equals(service.id()))
                         .filter(task -> RolloutFailure.taskError(task).isPresent())
-                        .max(Comparator.comparingLong(
-                                task -> task.at("/Version/Index").asLong(0)))
+                        .max(Comparator.comparingLong(SwarmTask::version))
                         .flatMap(RolloutFailure::taskError)
-                        .ifPresent(
-                                error -> taskErrors.put(service.at("/Spec/Name").asString(""), error));
+                        .ifPresent(error -> taskErrors.put(service.name(), error));
             }
         } catch (RemoteException e) {
             latest.keySet().forEach(name -> taskErrors.put(name, "not known: " + ErrorText.of(e)));

@@ -54,6 +54,11 @@ public sealed interface YamlNode {
             return Optional.ofNullable(entries.get(key)).map(Entry::value).filter(value -> !isNull(value));
         }
 
+        /** Returns the value of a key if it is a mapping. */
+        public Optional<Mapping> nested(String key) {
+            return get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+        }
+
         /** Returns the mapping under a key, or an empty mapping if there is none. */
         public Mapping mapping(String key) {
             return get(key).orElse(null) instanceof Mapping nested ? nested : new Mapping(Map.of(), range);
@@ -62,6 +67,21 @@ public sealed interface YamlNode {
         /** Returns the text of the scalar under a key. */
         public Optional<String> text(String key) {
             return get(key).flatMap(YamlNode::text);
+        }
+
+        /** Returns whether a key has a value other than null. */
+        public boolean has(String key) {
+            return get(key).isPresent();
+        }
+
+        /** Returns the items under a key. A single value counts as a list of one. */
+        public List<YamlNode> items(String key) {
+            return get(key).map(YamlNode::items).orElse(List.of());
+        }
+
+        /** Returns the strings under a key. A scalar counts as a list of one. */
+        public List<String> texts(String key) {
+            return get(key).map(YamlNode::texts).orElse(List.of());
         }
 
         /** Returns the location of a key, or that of the mapping if the key is absent. */

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.FormerMember;
@@ -111,7 +112,7 @@ public record LeaveSwarm(
         }
         List<String> unmanaged = new ArrayList<>();
         for (ObjectNode service : engine.list(ApiPath.to("/services"))) {
-            if (!ServiceType.isManaged(context, service)) {
+            if (!ServiceType.isManaged(context, new SwarmService(service))) {
                 unmanaged.add(service.path("Spec").path("Name").asString("?"));
             }
         }

@@ -3,6 +3,7 @@ package io.skep.swarm.node.model;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.service.ServiceType;
@@ -86,7 +87,7 @@ public record ReplicaStatus(
                 spec.path("Name").asString(""),
                 replicas - surges.values().stream().mapToLong(Long::longValue).sum(),
                 surges,
-                ServiceType.isManaged(context, service),
+                ServiceType.isManaged(context, new SwarmService(service)),
                 spec.path("UpdateConfig").path("Order").asString("").equals("start-first"),
                 running,
                 irreplaceable,

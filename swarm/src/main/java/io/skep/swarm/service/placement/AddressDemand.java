@@ -1,8 +1,7 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.service.spec.ModeMapper;
+import io.skep.swarm.service.spec.ServiceSpec;
 
 /**
  * The number of IP addresses that a service needs on each of its networks.
@@ -15,22 +14,17 @@ import io.skep.swarm.service.spec.ModeMapper;
 public record AddressDemand(long tasks, long surge, long virtualIps) {
 
     /** Returns the demand of a service in a swarm with the given number of nodes. */
-    public static AddressDemand of(Entries spec, long nodeCount) {
-        long tasks = Values.longOf(spec, "replicas").orElse(1L);
-        if (ModeMapper.isGlobal(spec)) {
-            tasks = Values.textsOf(spec, "constraints").isEmpty() ? nodeCount : 0;
-        } else if (ModeMapper.isJob(spec)) {
-            tasks = Math.min(tasks, Values.longOf(spec, "max_concurrent").orElse(tasks));
+    public static AddressDemand of(Entries values, long nodeCount) {
+        ServiceSpec spec = ServiceSpec.of(values);
+        long tasks = spec.replicas();
+        if (spec.mode().isGlobal()) {
+            tasks = spec.constraints().isEmpty() ? nodeCount : 0;
+        } else if (spec.mode().isJob()) {
+            tasks = Math.min(tasks, spec.maxConcurrent().orElse(tasks));
         }
-        Entries update = Values.entriesOf(spec, "update");
-        long surge = 0;
-        if (Values.textOf(update, "order").filter("start-first"::equals).isPresent()) {
-            long parallelism = Values.longOf(update, "parallelism").orElse(1L);
-            surge = parallelism == 0 ? tasks : Math.min(parallelism, tasks);
-        }
-        boolean hasVirtualIp =
-                Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip");
-        return new AddressDemand(tasks, surge, hasVirtualIp ? 1 : 0);
+        long parallelism = spec.update().parallelism();
+        long surge = parallelism == 0 ? tasks : Math.min(parallelism, tasks);
+        return new AddressDemand(tasks, spec.update().startsFirst() ? surge : 0, spec.hasVirtualIp() ? 1 : 0);
     }
 
     /** Returns the combined demand of two services on the same network. */

@@ -4,8 +4,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,44 +40,34 @@ public record LocalVolumes(List<String> names) {
     }
 
     /** Finds the local data in a service's attributes. */
-    public static LocalVolumes of(Entries service) {
+    public static LocalVolumes of(ServiceSpec service) {
         return of(service, _ -> true);
     }
 
     /** Finds the local data that a service mounts before an update, and no longer mounts after it. */
-    public static LocalVolumes unmountedBy(Entries before, Entries after) {
-        Set<String> kept = mounts(after)
-                .flatMap(mount -> Values.textOf(mount, "source").stream())
+    public static LocalVolumes unmountedBy(ServiceSpec before, ServiceSpec after) {
+        Set<String> kept = after.mounts().stream()
+                .flatMap(mount -> mount.source().stream())
                 .collect(Collectors.toSet());
         return of(before, source -> !kept.contains(source));
     }
 
-    private static LocalVolumes of(Entries service, Predicate<String> sourceFilter) {
-        boolean sensitive = OpaqueValues.containsSecret(service.get("mount"));
+    private static LocalVolumes of(ServiceSpec service, Predicate<String> sourceFilter) {
+        boolean sensitive = OpaqueValues.containsSecret(service.rawMounts());
         List<String> names = new ArrayList<>();
-        mounts(service).forEach(mount -> {
-            Entries volume = Values.entriesOf(mount, "volume");
-            String source =
-                    Values.textOf(mount, "source").orElse(mount.get("source") instanceof Value.Masked ? SENSITIVE : "");
+        service.mounts().forEach(mount -> {
+            String source = mount.source().orElse(mount.rawSource() instanceof Value.Masked ? SENSITIVE : "");
             boolean local = isLocal(
-                    Values.textOf(mount, "type").orElse("volume"),
+                    mount.type(),
                     source,
-                    Values.boolOf(mount, "read_only").orElse(false),
-                    Values.textOf(volume, "driver").orElse(""),
-                    Values.textMapOf(volume, "options").getOrDefault("type", ""));
+                    mount.readOnly(),
+                    mount.volume().driver(),
+                    mount.volume().options().getOrDefault("type", ""));
             if (local && sourceFilter.test(source)) {
                 names.add(sensitive ? SENSITIVE : source);
             }
         });
         return new LocalVolumes(names);
-    }
-
-    /** Returns the {@code mount} blocks of a service. */
-    public static Stream<Entries> mounts(Entries service) {
-        return Values.itemsOf(service, "mount").stream()
-                .map(Values::revealed)
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast);
     }
 
     /** Finds the local data in a service spec from the Engine API. */

@@ -3,8 +3,9 @@ package io.skep.swarm.service.placement;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,14 +68,16 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
 
     /** Reads the placement from a service's attributes. Those that are known only after the apply restrict nothing. */
     public static Placement of(Entries service) {
+        return of(ServiceSpec.of(service));
+    }
+
+    public static Placement of(ServiceSpec service) {
         return new Placement(
-                parse(Values.textsOf(service, "constraints").stream()),
-                OpaqueValues.containsUnknown(service.get("platforms"))
+                parse(service.constraints().stream()),
+                OpaqueValues.containsUnknown(service.rawPlatforms())
                         ? List.of()
-                        : Values.textsOf(service, "platforms").stream()
-                                .map(Platform::parse)
-                                .toList(),
-                Values.longOf(service, "max_per_node").orElse(0L),
+                        : service.platforms().stream().map(Platform::parse).toList(),
+                service.maxPerNode(),
                 TaskClaim.of(service));
     }
 
@@ -99,9 +102,11 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
 
     /** Returns the nodes that accept tasks and have the attributes and the platform that the service asks for. */
     public List<ObjectNode> eligibleNodes(List<ObjectNode> nodes) {
-        return nodes.stream()
-                .filter(node -> isSchedulable(node) && satisfiesConstraints(node) && supportsPlatform(node))
-                .toList();
+        return nodes.stream().filter(node -> isEligible(new NodeView(node))).toList();
+    }
+
+    public boolean isEligible(NodeView node) {
+        return isSchedulable(node.json()) && satisfiesConstraints(node.json()) && supportsPlatform(node.json());
     }
 
     /** Returns whether a node may satisfy the constraints, whatever its state. A running task needs no more to stay. */

@@ -1,11 +1,8 @@
 package io.skep.swarm.service.placement;
 
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -45,24 +42,15 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
                         .collect(Collectors.toSet()));
     }
 
-    static TaskClaim of(Entries service) {
-        Entries reservations = Values.entriesOf(Values.entriesOf(service, "resources"), "reservations");
-        Set<String> ports = new HashSet<>();
-        for (Value item : Values.itemsOf(service, "port")) {
-            if (Values.revealed(item) instanceof Entries port
-                    && Values.textOf(port, "mode").equals(Optional.of("host"))) {
-                Values.longOf(port, "published")
-                        .filter(published -> published != 0)
-                        .ifPresent(published -> ports.add(published + "/"
-                                + Values.textOf(port, "protocol").orElse("tcp")));
-            }
-        }
+    static TaskClaim of(ServiceSpec service) {
+        ServiceSpec.Reservations reservations = service.resources().reservations();
         return new TaskClaim(
-                Values.revealed(reservations.get("cpus")) instanceof Value.Numeric cpus
-                        ? cpus.number().movePointRight(9).longValue()
-                        : 0,
-                Values.longOf(reservations, "memory").orElse(0L),
-                ports);
+                reservations.nanoCpus(),
+                reservations.memory(),
+                service.ports().stream()
+                        .filter(port -> port.isHostMode() && port.published().orElse(0L) != 0)
+                        .map(port -> port.published().orElseThrow() + "/" + port.protocol())
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns what this and the other claim hold together. */

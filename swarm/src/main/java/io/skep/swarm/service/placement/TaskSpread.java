@@ -1,5 +1,8 @@
 package io.skep.swarm.service.placement;
 
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,7 +11,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A snapshot of how the tasks of a replicated service are spread over its eligible nodes. Has no side effects.
@@ -26,30 +28,29 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     }
 
     /** Computes the spread of a service from all nodes and tasks in its swarm. */
-    public static TaskSpread of(ObjectNode service, List<ObjectNode> nodes, List<ObjectNode> tasks) {
-        JsonNode spec = service.path("Spec");
+    public static TaskSpread of(SwarmService service, List<NodeView> nodes, List<SwarmTask> tasks) {
+        JsonNode spec = service.spec();
         Placement placement = Placement.of(spec);
-        String id = service.path("ID").asString("");
+
         Map<String, TaskClaim> held = new HashMap<>();
         Map<String, Long> own = new HashMap<>();
-        for (ObjectNode task : tasks) {
-            if (task.path("DesiredState").asString("").equals("running")) {
-                String nodeId = task.path("NodeID").asString("");
-                held.merge(nodeId, TaskClaim.ofTask(task), TaskClaim::plus);
-                own.merge(nodeId, task.path("ServiceID").asString("").equals(id) ? 1L : 0L, Long::sum);
+        for (SwarmTask task : tasks) {
+            if (task.shouldRun()) {
+                held.merge(task.nodeId(), TaskClaim.ofTask(task.json()), TaskClaim::plus);
+                own.merge(task.nodeId(), task.serviceId().equals(service.id()) ? 1L : 0L, Long::sum);
             }
         }
         SortedMap<String, Long> counts = new TreeMap<>();
         SortedMap<String, Boolean> hasCapacity = new TreeMap<>();
-        List<ObjectNode> eligible = placement.eligibleNodes(nodes);
-        for (ObjectNode node : eligible) {
-            String nodeId = node.path("ID").asString("");
+        List<NodeView> eligible = nodes.stream().filter(placement::isEligible).toList();
+        for (NodeView node : eligible) {
+            String nodeId = node.id();
             long count = own.getOrDefault(nodeId, 0L);
             counts.put(nodeId, count);
             hasCapacity.put(
                     nodeId,
                     placement
-                            .obstacleOn(node, held.getOrDefault(nodeId, TaskClaim.NONE), count)
+                            .obstacleOn(node.json(), held.getOrDefault(nodeId, TaskClaim.NONE), count)
                             .isEmpty());
         }
         return new TaskSpread(counts, isEven(eligible, counts, hasCapacity, preferences(spec)));
@@ -74,13 +75,13 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     }
 
     private static boolean isEven(
-            List<ObjectNode> nodes,
+            List<NodeView> nodes,
             Map<String, Long> counts,
             Map<String, Boolean> hasCapacity,
             List<String> preferences) {
-        Map<String, List<ObjectNode>> groups = new HashMap<>();
-        for (ObjectNode node : nodes) {
-            String group = preferences.isEmpty() ? node.path("ID").asString("") : groupOf(node, preferences.getFirst());
+        Map<String, List<NodeView>> groups = new HashMap<>();
+        for (NodeView node : nodes) {
+            String group = preferences.isEmpty() ? node.id() : groupOf(node.json(), preferences.getFirst());
             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
         }
         long maxCount = groups.values().stream()
@@ -88,9 +89,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
                 .max()
                 .orElse(0);
         boolean evenAtThisLevel = groups.values().stream()
-                .filter(group -> group.stream()
-                        .anyMatch(
-                                node -> hasCapacity.getOrDefault(node.path("ID").asString(""), false)))
+                .filter(group -> group.stream().anyMatch(node -> hasCapacity.getOrDefault(node.id(), false)))
                 .allMatch(group -> maxCount - sum(group, counts) < 2);
         return evenAtThisLevel
                 && (preferences.isEmpty()
@@ -99,9 +98,9 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
                                         group, counts, hasCapacity, preferences.subList(1, preferences.size()))));
     }
 
-    private static long sum(List<ObjectNode> group, Map<String, Long> counts) {
+    private static long sum(List<NodeView> group, Map<String, Long> counts) {
         return group.stream()
-                .mapToLong(node -> counts.getOrDefault(node.path("ID").asString(""), 0L))
+                .mapToLong(node -> counts.getOrDefault(node.id(), 0L))
                 .sum();
     }
 }

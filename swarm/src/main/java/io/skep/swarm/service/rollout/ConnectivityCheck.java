@@ -8,12 +8,12 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.Backoff;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.spec.EndpointMapper;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.spec.ServiceSpec.Port;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,38 +35,38 @@ final class ConnectivityCheck {
      * Fails if the routing mesh cannot serve a published port, and warns if a port, name or virtual IP does not
      * respond.
      */
-    static void check(ApplyContext context, Address service, Entries spec, RolloutSnapshot snapshot)
+    static void check(ApplyContext context, Address service, ServiceSpec spec, RolloutSnapshot snapshot)
             throws RemoteException, InterruptedException {
         if (snapshot.runningTasks().isEmpty()) {
             return;
         }
         String name = ObjectNames.dockerName(service);
-        List<Entries> ports = EndpointMapper.sortPorts(Values.itemsOf(spec, "port"));
-        List<Entries> ingressPorts =
-                ports.stream().filter(port -> mode(port).equals("ingress")).toList();
-        boolean usesVirtualIp =
-                Values.textOf(spec, "endpoint_mode").orElse("vip").equals("vip")
-                        && !Values.textsOf(spec, "networks").isEmpty();
+        List<Port> ingressPorts = spec.ingressPorts();
         if (!ingressPorts.isEmpty()) {
             checkRoutingMesh(context, name, ingressPorts);
         }
         SortedSet<Address> hosts = hostsOf(context, snapshot);
-        if (usesVirtualIp) {
+        if (spec.hasVirtualIp() && !spec.plainNetworks().isEmpty()) {
             warnIfVirtualIpUnsupported(context, name, hosts);
         }
-        if (!Values.textsOf(spec, "networks").isEmpty()) {
+        if (!spec.plainNetworks().isEmpty()) {
             DnsProbe.check(context, name, snapshot);
         }
-        for (Entries port : ports) {
-            if (mode(port).equals("host")) {
+        for (Port port : spec.ports()) {
+            if (port.isHostMode()) {
+                boolean isShadowed = spec.ports().stream()
+                        .anyMatch(other -> other.sharesHostTargetWith(port) && Port.ORDER.compare(other, port) > 0);
+                String advice = isShadowed
+                        ? "Docker Engine publishes only one host-mode port for the target " + port.target()
+                        : listenAdvice(port);
                 for (Address host : hosts) {
-                    warnIfPortUnreachable(context, name, host, port);
+                    warnIfPortUnreachable(context, name, host, port, advice);
                 }
             }
         }
     }
 
-    private static void checkRoutingMesh(ApplyContext context, String name, List<Entries> ports)
+    private static void checkRoutingMesh(ApplyContext context, String name, List<Port> ports)
             throws RemoteException, InterruptedException {
         if (!(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
             return;
@@ -80,8 +80,8 @@ final class ConnectivityCheck {
                             + " Set mode = \"host\" in the port block, or load the ip_vs module",
                     false);
         }
-        for (Entries port : ports) {
-            warnIfPortUnreachable(context, name, host, port);
+        for (Port port : ports) {
+            warnIfPortUnreachable(context, name, host, port, listenAdvice(port));
         }
     }
 
@@ -102,13 +102,11 @@ final class ConnectivityCheck {
         }
     }
 
-    private static void warnIfPortUnreachable(ApplyContext context, String name, Address host, Entries port)
+    private static void warnIfPortUnreachable(ApplyContext context, String name, Address host, Port port, String advice)
             throws InterruptedException {
-        Optional<String> address = Values.textOf(context.outputs(host.node()), "address");
-        Optional<Long> published = Values.longOf(port, "published");
-        if (address.isEmpty()
-                || published.isEmpty()
-                || !Values.textOf(port, "protocol").orElse("tcp").equals("tcp")) {
+        Optional<String> address = NodeOutputs.stored(context, host.node()).address();
+        Optional<Long> published = port.published();
+        if (address.isEmpty() || published.isEmpty() || !port.protocol().equals("tcp")) {
             return;
         }
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
@@ -117,8 +115,7 @@ final class ConnectivityCheck {
                 if (!backoff.awaitNext()) {
                     context.progress("warning: service " + name + " converged, but port " + formatPublishedPort(port)
                             + " does not respond on " + host.label()
-                            + ". Check that the application listens on port "
-                            + Values.longOf(port, "target").orElse(0L));
+                            + ". " + advice);
                     return;
                 }
             }
@@ -126,6 +123,10 @@ final class ConnectivityCheck {
             context.progress("warning: could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
                     + ErrorText.of(e));
         }
+    }
+
+    private static String listenAdvice(Port port) {
+        return "Check that the application listens on port " + port.target();
     }
 
     private static boolean connects(ReadOnlyConnection host, String address, long port)
@@ -171,18 +172,12 @@ final class ConnectivityCheck {
     /** Returns the host of the node with the given ID, or empty if the node is not in the state. */
     static Optional<Address> hostOf(ApplyContext context, String nodeId) {
         return context.outputs(Kinds.NODE).entrySet().stream()
-                .filter(node -> Values.textOf(node.getValue(), "node_id")
-                        .filter(nodeId::equals)
-                        .isPresent())
+                .filter(node -> NodeOutputs.of(node.getValue()).hasId(nodeId))
                 .map(node -> node.getKey().host())
                 .findFirst();
     }
 
-    private static String mode(Entries port) {
-        return Values.textOf(port, "mode").orElse("ingress");
-    }
-
-    private static String formatPublishedPort(Entries port) {
-        return Values.longOf(port, "published").map(String::valueOf).orElse("(any)");
+    private static String formatPublishedPort(Port port) {
+        return port.published().map(String::valueOf).orElse("(any)");
     }
 }

@@ -4,19 +4,16 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.logs.TaskOutput;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.spec.Services;
-import io.skep.swarm.service.spec.TaskSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the exception for a failed rollout, including the output of the task that failed last. */
 public final class RolloutFailure {
@@ -25,13 +22,11 @@ public final class RolloutFailure {
     private RolloutFailure() {}
 
     /** Returns why a task was rejected or ended unexpectedly, or empty if it did neither. */
-    public static Optional<String> taskError(ObjectNode task) {
-        String state = TaskSnapshot.of(task).state();
-        if (!state.equals("rejected") && !endedUnexpectedly(task)) {
+    public static Optional<String> taskError(SwarmTask task) {
+        if (!task.state().equals("rejected") && !endedUnexpectedly(task)) {
             return Optional.empty();
         }
-        return Optional.of(
-                state.equals("complete") ? CLEAN_EXIT : task.at("/Status/Err").asString(""));
+        return Optional.of(task.isComplete() ? CLEAN_EXIT : task.error());
     }
 
     static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
@@ -55,21 +50,16 @@ public final class RolloutFailure {
     }
 
     /** Returns the newest task that passes the test. After a rollback, a task that failed no longer has the current spec. */
-    private static Optional<ObjectNode> lastTask(EngineReader manager, ObjectNode service, Predicate<ObjectNode> test)
+    private static Optional<SwarmTask> lastTask(EngineReader manager, SwarmService service, Predicate<SwarmTask> test)
             throws RemoteException, InterruptedException {
-        return manager
-                .list(ApiPath.to("/tasks")
-                        .withFilters(
-                                Map.of("service", List.of(service.path("ID").asString("")))))
-                .stream()
+        return SwarmTask.ofService(manager, service.id()).stream()
                 .filter(test)
-                .max(Comparator.comparingLong(
-                        task -> task.path("Version").path("Index").asLong(0)));
+                .max(Comparator.comparingLong(SwarmTask::version));
     }
 
     private static Optional<String> lastTaskError(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = Services.find(manager, name);
+        Optional<SwarmService> service = SwarmService.named(manager, name);
         return service.isEmpty()
                 ? Optional.empty()
                 : lastTask(manager, service.get(), task -> taskError(task).isPresent())
@@ -78,18 +68,18 @@ public final class RolloutFailure {
 
     private static List<String> lastFailedTaskOutput(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = Services.find(manager, name);
+        Optional<SwarmService> service = SwarmService.named(manager, name);
         if (service.isEmpty()) {
             return List.of();
         }
-        Optional<ObjectNode> failed = lastTask(manager, service.get(), RolloutFailure::endedUnexpectedly);
+        Optional<SwarmTask> failed = lastTask(manager, service.get(), RolloutFailure::endedUnexpectedly);
         if (failed.isEmpty()) {
             return List.of();
         }
-        List<String> lines = TaskOutput.tail(
-                manager, service.get(), TaskSnapshot.of(failed.get()).id());
+        List<String> lines =
+                TaskOutput.tail(manager, service.get(), failed.get().id());
         List<String> output = new ArrayList<>();
-        if (TaskSnapshot.of(failed.get()).state().equals("complete")) {
+        if (failed.get().isComplete()) {
             output.add("note: a task of " + name + " " + CLEAN_EXIT);
         }
         output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
@@ -98,11 +88,9 @@ public final class RolloutFailure {
     }
 
     /** Swarm reports an unhealthy task as complete, with no error, if its program exits cleanly on SIGTERM. */
-    private static boolean endedUnexpectedly(ObjectNode task) {
-        TaskSnapshot snapshot = TaskSnapshot.of(task);
-        boolean mustKeepRunning = !snapshot.desiredState().equals("complete")
-                && task.at("/Spec/RestartPolicy/Condition").asString("any").equals("any");
-        return snapshot.state().equals("failed")
-                || (mustKeepRunning && snapshot.state().equals("complete"));
+    private static boolean endedUnexpectedly(SwarmTask task) {
+        boolean mustKeepRunning = !task.desiredState().equals("complete")
+                && task.restartCondition().equals("any");
+        return task.state().equals("failed") || (mustKeepRunning && task.isComplete());
     }
 }

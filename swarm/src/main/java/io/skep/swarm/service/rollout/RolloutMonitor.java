@@ -3,11 +3,10 @@ package io.skep.swarm.service.rollout;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.service.spec.JobRun;
-import io.skep.swarm.service.spec.ModeMapper;
-import io.skep.swarm.service.spec.TaskSnapshot;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,16 +64,19 @@ final class RolloutMonitor {
      * @param progressListener receives a progress message when a task changes state
      */
     RolloutMonitor(
-            String service, Entries spec, Set<String> ignoredTaskIds, Instant now, Consumer<String> progressListener) {
+            String service,
+            Entries values,
+            Set<String> ignoredTaskIds,
+            Instant now,
+            Consumer<String> progressListener) {
+        ServiceSpec spec = ServiceSpec.of(values);
         this.service = service;
-        this.progressTimeout = Durations.parse(Values.textOf(spec, "wait").orElse("5m"));
+        this.progressTimeout = spec.progressTimeout();
         // A task that is stopping holds its port and its reservations until it has ended.
-        this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT)
-                .plus(Durations.parse(Values.textOf(spec, "stop_grace_period").orElse("0s")));
-        this.job = ModeMapper.isJob(spec);
-        this.global = ModeMapper.isGlobal(spec);
-        String restartCondition =
-                Values.textOf(Values.entriesOf(spec, "restart"), "condition").orElse("any");
+        this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT).plus(spec.stopGracePeriod());
+        this.job = spec.mode().isJob();
+        this.global = spec.mode().isGlobal();
+        String restartCondition = spec.restartCondition().orElse("any");
         this.mayComplete = !restartCondition.equals("any");
         this.neverRestarts = restartCondition.equals("none");
         this.ignoredTaskIds = Set.copyOf(ignoredTaskIds);
@@ -88,8 +90,8 @@ final class RolloutMonitor {
         unschedulableSince
                 .keySet()
                 .retainAll(snapshot.tasks().stream()
-                        .filter(TaskSnapshot::isUnschedulable)
-                        .map(task -> snapshot.describeTask(service, task) + ": " + task.error())
+                        .filter(SwarmTask::isUnschedulable)
+                        .map(task -> describeTask(snapshot, task) + ": " + task.error())
                         .collect(Collectors.toSet()));
         return switch (snapshot.updateState()) {
             // The swarm still reports "paused" even if the tasks started later.
@@ -124,12 +126,12 @@ final class RolloutMonitor {
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
-        List<TaskSnapshot> running = snapshot.runningTasks();
+        List<SwarmTask> running = snapshot.runningTasks();
         if (!hasEnoughTasks(snapshot)) {
             stableTaskIds = Set.of();
             return checkProgress(snapshot, now);
         }
-        Set<String> ids = running.stream().map(TaskSnapshot::id).collect(Collectors.toSet());
+        Set<String> ids = running.stream().map(SwarmTask::id).collect(Collectors.toSet());
         if (!ids.equals(stableTaskIds) || stableSince.equals(Instant.MIN)) {
             stableTaskIds = ids;
             stableSince = now;
@@ -197,14 +199,13 @@ final class RolloutMonitor {
         return failedTasksByCause.values().stream().anyMatch(tasks -> tasks.size() >= MAX_FAILURES);
     }
 
-    private void recordTask(RolloutSnapshot snapshot, TaskSnapshot task, Instant now) {
+    private void recordTask(RolloutSnapshot snapshot, SwarmTask task, Instant now) {
         if (ignoredTaskIds.contains(task.id())) {
             return;
         }
-        String taskName = snapshot.describeTask(service, task);
+        String taskName = describeTask(snapshot, task);
         String status = task.error().isEmpty() ? task.state() : task.state() + ": " + task.error();
-        boolean reportable =
-                task.isRunning() || task.hasFailed() || task.state().equals("complete");
+        boolean reportable = task.runsAsDesired() || task.hasFailed() || task.isComplete();
         if (!status.equals(states.put(task.id(), status)) && reportable) {
             progressListener.accept(taskName + " " + status);
         }
@@ -212,7 +213,7 @@ final class RolloutMonitor {
             // Group failures by slot and error, without the node or any IDs. A slot may move to another node, and IDs
             // would make every failure look different.
             String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
-            String key = task.slot() + ": " + task.state() + ": " + reason;
+            String key = slotOf(task) + ": " + task.state() + ": " + reason;
             failedTasksByCause.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
             failureMessages.put(key, taskName + ": " + task.state() + ": " + task.error());
         }
@@ -235,8 +236,9 @@ final class RolloutMonitor {
         if (reasons.isEmpty()) {
             TreeSet<String> states = new TreeSet<>();
             snapshot.tasks().stream()
-                    .filter(task -> !task.isRunning() && !task.desiredState().equals("shutdown"))
-                    .forEach(task -> states.add(snapshot.describeTask(service, task) + ": " + task.state()));
+                    .filter(task ->
+                            !task.runsAsDesired() && !task.desiredState().equals("shutdown"))
+                    .forEach(task -> states.add(describeTask(snapshot, task) + ": " + task.state()));
             reasons.addAll(states);
         }
         String details = Wording.list(reasons, MAX_REASONS, "; ");
@@ -263,5 +265,16 @@ final class RolloutMonitor {
         }
         long millis = Duration.between(lastProgress, now).toMillis() / 4;
         return Duration.ofMillis(Math.clamp(millis, MIN_POLL_DELAY.toMillis(), MAX_POLL_DELAY.toMillis()));
+    }
+
+    private String slotOf(SwarmTask task) {
+        return task.slot(job && !global);
+    }
+
+    /** Returns a task's name for messages, such as {@code redis.2 on charlie}. */
+    private String describeTask(RolloutSnapshot snapshot, SwarmTask task) {
+        String node = task.nodeId();
+        String name = slotOf(task).equals(node) ? service : service + "." + slotOf(task);
+        return node.isEmpty() ? name : name + " on " + snapshot.hostnames().getOrDefault(node, node);
     }
 }

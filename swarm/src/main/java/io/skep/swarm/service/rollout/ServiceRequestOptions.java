@@ -9,7 +9,7 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
-import io.skep.swarm.service.spec.ImagePolicy;
+import io.skep.swarm.service.spec.ServiceSpec;
 
 /**
  * The inputs of a request that creates or updates a service: the registry credentials for its nodes, and the spec. The
@@ -26,12 +26,13 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
      */
     public static ServiceRequestOptions of(
             EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
-        ImageName image = new ImageName(Values.textOf(spec, "image").orElse(""));
+        ServiceSpec service = ServiceSpec.of(spec);
+        ImageName image = new ImageName(service.image());
         if (image.isBuilt()) {
             return new ServiceRequestOptions(spec, RegistryAuth.NONE);
         }
-        RegistryAuth auth = auth(context, spec, image);
-        if (!ImagePolicy.of(spec).shouldResolveOnApply(image, currentImage)) {
+        RegistryAuth auth = service.registryAuth() ? auth(context, image) : RegistryAuth.NONE;
+        if (!service.resolveImage().shouldResolveOnApply(image, currentImage)) {
             return new ServiceRequestOptions(spec, auth);
         }
         return switch (Registry.lookUp(manager, image, auth)) {
@@ -51,10 +52,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         };
     }
 
-    private static RegistryAuth auth(ApplyContext context, Entries spec, ImageName image) throws InterruptedException {
-        if (!Values.boolOf(spec, "registry_auth").orElse(true)) {
-            return RegistryAuth.NONE;
-        }
+    private static RegistryAuth auth(ApplyContext context, ImageName image) throws InterruptedException {
         try {
             return Registry.authFor(context, image);
         } catch (RemoteException e) {

@@ -7,6 +7,7 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,41 +18,42 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ContainerMapper {
 
+    private static final Set<String> TEST_TYPES = Set.of("CMD", "CMD-SHELL", "NONE");
+
     private ContainerMapper() {}
 
     static void write(ObjectNode container, Entries spec) {
-        Values.textOf(spec, "image").ifPresent(image -> {
-            // Keep the current value if it is the desired image plus a digest that the engine added.
-            if (!withoutDigest(container.path("Image").asString(""), image).equals(image)) {
-                container.put("Image", image);
-            }
-        });
+        ServiceSpec service = ServiceSpec.of(spec);
+        String image = service.image();
+        // Keep the current value if it is the desired image plus a digest that the engine added.
+        if (!image.isEmpty()
+                && !withoutDigest(container.path("Image").asString(""), image).equals(image)) {
+            container.put("Image", image);
+        }
         if (spec.entries().containsKey("env")) {
             List<String> lines = new ArrayList<>();
-            Values.textMapOf(spec, "env").forEach((name, text) -> lines.add(name + "=" + text));
+            service.env().forEach((name, text) -> lines.add(name + "=" + text));
             DocumentWriter.putList(container, "Env", lines);
         }
         MountMapper.write(container, spec);
-        HealthcheckMapper.write(container, spec);
+        writeHealthcheck(container, spec, service.health().command());
     }
 
     static void read(JsonNode container, Entries reference, ObservedValues values) {
+        ServiceSpec service = ServiceSpec.of(reference);
+        ServiceBlocks blocks = ServiceBlocks.of(reference);
         String image = container.path("Image").asString("");
-        values.put(
-                        "image",
-                        Values.text(withoutDigest(
-                                image, Values.textOf(reference, "image").orElse(""))))
-                .put("env", readEnv(container.path("Env"), reference));
+        values.put("image", Values.text(withoutDigest(image, service.image())))
+                .put("env", readEnv(container.path("Env"), blocks.env()));
         MountMapper.read(container, reference, values);
-        HealthcheckMapper.read(container, reference, values);
+        readHealthcheck(container, blocks.health(), service.health().command(), values);
     }
 
     /**
      * Reads the environment variables. A variable that is a secret in the spec is marked as a secret, so that it is
      * never printed.
      */
-    private static Value readEnv(JsonNode lines, Entries reference) {
-        Entries desired = Values.entriesOf(reference, "env");
+    private static Value readEnv(JsonNode lines, Entries desired) {
         TreeMap<String, Value> env = new TreeMap<>();
         for (String line : ObservedValues.texts(lines)) {
             int separator = line.indexOf('=');
@@ -72,5 +74,41 @@ final class ContainerMapper {
     private static String withoutDigest(String image, String reference) {
         int at = image.indexOf('@');
         return at < 0 || reference.contains("@") ? image : image.substring(0, at);
+    }
+
+    private static void writeHealthcheck(ObjectNode container, Entries spec, List<String> test) {
+        List<String> command = new ArrayList<>(test);
+        if (!command.isEmpty() && !TEST_TYPES.contains(command.getFirst())) {
+            command.addFirst("CMD");
+        }
+        new DocumentWriter(spec, container).block("health", "Healthcheck", health -> {
+            DocumentWriter.putList(DocumentWriter.getOrCreateObject(container, "Healthcheck"), "Test", command);
+            health.nanos("interval", "Interval")
+                    .nanos("timeout", "Timeout")
+                    .number("retries", "Retries")
+                    .nanos("start_period", "StartPeriod");
+        });
+    }
+
+    private static void readHealthcheck(
+            JsonNode container, Entries health, List<String> desired, ObservedValues values) {
+        JsonNode document = container.path("Healthcheck");
+        if (document.isMissingNode()) {
+            return;
+        }
+
+        List<String> command = ObservedValues.texts(document.path("Test"));
+        boolean explicitCmd = !desired.isEmpty() && desired.getFirst().equals("CMD");
+        if (!command.isEmpty() && command.getFirst().equals("CMD") && !explicitCmd) {
+            command.removeFirst();
+        }
+        values.block(
+                "health",
+                new ObservedValues()
+                        .put("command", Values.texts(command))
+                        .nanos("interval", document.path("Interval"), health)
+                        .nanos("timeout", document.path("Timeout"), health)
+                        .number("retries", document.path("Retries"))
+                        .nanos("start_period", document.path("StartPeriod"), health));
     }
 }

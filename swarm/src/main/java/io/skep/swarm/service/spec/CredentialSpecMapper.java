@@ -7,9 +7,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.secret.ContentKind;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -29,11 +29,6 @@ final class CredentialSpecMapper {
 
     private CredentialSpecMapper() {}
 
-    /** Returns the spec's reference to the config, if it has one. */
-    static Optional<String> source(Entries spec) {
-        return Values.textOf(Values.entriesOf(Values.entriesOf(spec, "privileges"), BLOCK), CONFIG.name());
-    }
-
     /** Returns whether a config reference has a runtime target instead of a file. */
     static boolean isRuntimeTarget(JsonNode reference) {
         return reference.has(RUNTIME);
@@ -45,12 +40,15 @@ final class CredentialSpecMapper {
      *
      * @param configs the ID and name of each config, by its reference in the spec
      */
-    static void write(ObjectNode container, Entries spec, Map<String, Entries> configs) {
-        Optional<Entries> desired = source(spec).map(source -> configs.getOrDefault(source, Entries.NONE));
+    static void write(ObjectNode container, ServiceSpec spec, Map<String, Entries> configs) {
+        Optional<ObjectOutputs> desired = spec.privileges()
+                .credentialSpec()
+                .config()
+                .map(source -> ObjectOutputs.of(configs.getOrDefault(source, Entries.NONE)));
         if (desired.isPresent()) {
             DocumentWriter.getOrCreateObject(
                             DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
-                    .put("Config", Values.textOf(desired.get(), ContentKind.ID).orElse(""));
+                    .put("Config", desired.get().id().orElse(""));
         }
         String configId = credentialConfigId(container);
         ArrayNode references = EngineJson.array();
@@ -63,13 +61,9 @@ final class CredentialSpecMapper {
             ObjectNode reference = references.addObject();
             reference.putObject(RUNTIME);
             reference.put("ConfigID", configId);
-            reference.put("ConfigName", Values.textOf(desired.get(), "name").orElse(""));
+            reference.put("ConfigName", desired.get().name().orElse(""));
         }
-        if (references.isEmpty()) {
-            container.remove("Configs");
-        } else {
-            container.set("Configs", references);
-        }
+        DocumentWriter.putArray(container, "Configs", references);
     }
 
     /**

@@ -1,19 +1,19 @@
 package io.skep.swarm.service.spec;
 
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.service.spec.ServiceSpec.ContentFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,58 +22,33 @@ import tools.jackson.databind.node.ObjectNode;
  * Reads and writes {@code ContainerSpec.Secrets} and {@code Configs}, which mount secrets and configs as files in a
  * task. Stateless.
  */
-public final class FileMapper {
+final class FileMapper {
 
-    private static final String DEFAULT_MODE = "0444";
+    private static final Comparator<Entries> BY_TARGET =
+            Comparator.comparing(file -> ContentFile.of(file).target().orElse(""));
 
     private FileMapper() {}
-
-    /** Returns the secrets and configs that a body refers to. */
-    public static SortedSet<Address> dependencies(Entries body) {
-        SortedSet<Address> dependencies = new TreeSet<>();
-        for (ContentKind kind : ContentKind.values()) {
-            sources(body, kind)
-                    .forEach(source -> dependencies.add(ObjectNames.resolveReference(kind.keyword(), source)));
-        }
-        return dependencies;
-    }
-
-    /**
-     * Returns a spec's references to secrets or configs, in order. The credential spec's config, which is not a file,
-     * comes last.
-     */
-    static List<String> sources(Entries spec, ContentKind kind) {
-        List<String> sources = new ArrayList<>();
-        blocks(spec, kind).forEach(block -> Values.textOf(block, "source").ifPresent(sources::add));
-        if (kind == ContentKind.CONFIG) {
-            CredentialSpecMapper.source(spec).ifPresent(sources::add);
-        }
-        return sources;
-    }
 
     /** Returns the body with the swarm's defaults filled in and its files sorted by target. */
     static Entries normalize(Entries body) {
         Entries normalized = body;
         for (ContentKind kind : ContentKind.values()) {
-            List<Value> files = blocks(body, kind).stream()
+            List<Entries> files = blocks(body, kind).stream()
                     .map(block -> normalizeFile(block, kind))
-                    .sorted(Comparator.comparing(FileMapper::target))
-                    .<Value>map(block -> block)
+                    .sorted(BY_TARGET)
                     .toList();
-            normalized = normalized.with(kind.keyword(), new Value.Items(files));
+            normalized = normalized.with(kind.keyword(), new Value.Items(List.copyOf(files)));
         }
         return normalized;
     }
 
-    private static Entries normalizeFile(Entries file, ContentKind kind) {
-        String source = Values.textOf(file, "source").orElse("");
-        String name = source.isEmpty()
+    private static Entries normalizeFile(Entries block, ContentKind kind) {
+        ContentFile file = ContentFile.of(block);
+        String name = file.source().isEmpty()
                 ? ""
-                : ObjectNames.resolveReference(kind.keyword(), source).name();
-        String target = Values.textOf(file, "target").orElse(kind == ContentKind.SECRET ? name : "/" + name);
-        String mode = Values.textOf(file, "mode").orElse(DEFAULT_MODE);
-        return file.with("target", Values.text(target))
-                .with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8))));
+                : ObjectNames.resolveReference(kind.keyword(), file.source()).name();
+        return block.with("target", Values.text(file.target().orElse(kind == ContentKind.SECRET ? name : "/" + name)))
+                .with("mode", Values.text(formatOctal(Integer.parseInt(file.mode(), 8))));
     }
 
     /**
@@ -92,29 +67,20 @@ public final class FileMapper {
                     documents.add(existing);
                 }
             }
-            for (Entries file : blocks(spec, kind)) {
-                Entries content = contents.getOrDefault(kind, Map.of())
-                        .getOrDefault(Values.textOf(file, "source").orElse(""), Entries.NONE);
+            for (Entries block : blocks(spec, kind)) {
+                ContentFile file = ContentFile.of(block);
+                ObjectOutputs content = ObjectOutputs.of(
+                        contents.getOrDefault(kind, Map.of()).getOrDefault(file.source(), Entries.NONE));
                 ObjectNode document = documents.addObject();
                 document.putObject("File")
-                        .put("Name", target(file))
-                        .put("UID", Values.textOf(file, "uid").orElse("0"))
-                        .put("GID", Values.textOf(file, "gid").orElse("0"))
-                        .put(
-                                "Mode",
-                                Integer.parseInt(Values.textOf(file, "mode").orElse(DEFAULT_MODE), 8));
-                document.put(
-                                fieldPrefix(kind) + "ID",
-                                Values.textOf(content, ContentKind.ID).orElse(""))
-                        .put(
-                                fieldPrefix(kind) + "Name",
-                                Values.textOf(content, "name").orElse(""));
+                        .put("Name", file.target().orElse(""))
+                        .put("UID", file.uid())
+                        .put("GID", file.gid())
+                        .put("Mode", Integer.parseInt(file.mode(), 8));
+                document.put(fieldPrefix(kind) + "ID", content.id().orElse(""))
+                        .put(fieldPrefix(kind) + "Name", content.name().orElse(""));
             }
-            if (documents.isEmpty()) {
-                container.remove(fieldPrefix(kind) + "s");
-            } else {
-                container.set(fieldPrefix(kind) + "s", documents);
-            }
+            DocumentWriter.putArray(container, fieldPrefix(kind) + "s", documents);
         }
     }
 
@@ -143,20 +109,14 @@ public final class FileMapper {
                         .put("mode", Values.text(formatOctal(file.path("Mode").asInt(0))))
                         .entries());
             }
-            files.sort(Comparator.comparing(FileMapper::target));
+            files.sort(BY_TARGET);
             values.blocks(kind.keyword(), files);
         }
     }
 
     private static List<Entries> blocks(Entries spec, ContentKind kind) {
-        return Values.itemsOf(spec, kind.keyword()).stream()
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .toList();
-    }
-
-    private static String target(Entries file) {
-        return Values.textOf(file, "target").orElse("");
+        ServiceBlocks blocks = ServiceBlocks.of(spec);
+        return kind == ContentKind.SECRET ? blocks.secret() : blocks.config();
     }
 
     private static String fieldPrefix(ContentKind kind) {

@@ -1,10 +1,7 @@
 package io.skep.swarm.service.spec;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.ImageName;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Determines when an image is resolved to a digest. The values match those of {@code docker stack deploy
@@ -19,10 +16,6 @@ public enum ImagePolicy {
     ALWAYS;
 
     static final List<String> NAMES = List.of("changed", "always", "never");
-
-    public static ImagePolicy of(Entries spec) {
-        return valueOf(Values.textOf(spec, "resolve_image").orElse("changed").toUpperCase(Locale.ROOT));
-    }
 
     /** Returns whether apply must resolve the image because the plan did not. */
     public boolean shouldResolveOnApply(ImageName desired, String currentImage) {

@@ -3,6 +3,7 @@ package io.skep.swarm.service.spec;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +34,10 @@ enum ListCodec implements FieldCodec {
     @Override
     public void write(Entries block, String name, ObjectNode document, String field) {
         ArrayNode list = EngineJson.array();
+        List<String> items = Values.textsOf(block, name);
         switch (this) {
             case HOSTS ->
-                sorted(Values.textsOf(block, name)).forEach(item -> {
+                sorted(items).forEach(item -> {
                     String[] parts = splitPair(item, ":");
                     list.add(parts[1] + " " + parts[0]);
                 });
@@ -45,31 +47,22 @@ enum ListCodec implements FieldCodec {
                                 .put("Name", limit)
                                 .put("Soft", Long.parseLong(splitPair(amounts, ":")[0]))
                                 .put("Hard", Long.parseLong(splitPair(amounts, ":")[1])));
-            case GENERIC -> {
-                Entries amounts = Values.entriesOf(block, name);
-                for (String kind : amounts.entries().keySet()) {
-                    list.addObject()
-                            .putObject("DiscreteResourceSpec")
-                            .put("Kind", kind)
-                            .put("Value", Values.longOf(amounts, kind).orElse(0L));
-                }
-            }
-            case OPTIONS ->
-                Values.textsOf(block, name).forEach(item -> list.addArray().add(item));
+            case GENERIC ->
+                Values.textMapOf(block, name)
+                        .forEach((kind, amount) -> list.addObject()
+                                .putObject("DiscreteResourceSpec")
+                                .put("Kind", kind)
+                                .put("Value", Long.parseLong(amount)));
+            case OPTIONS -> items.forEach(item -> list.addArray().add(item));
             case SPREADS ->
-                Values.textsOf(block, name)
-                        .forEach(item -> list.addObject().putObject("Spread").put("SpreadDescriptor", item));
+                items.forEach(item -> list.addObject().putObject("Spread").put("SpreadDescriptor", item));
             case PLATFORMS ->
-                sorted(Values.textsOf(block, name))
+                sorted(items)
                         .forEach(item -> list.addObject()
                                 .put("Architecture", splitPair(item, "/")[1])
                                 .put("OS", splitPair(item, "/")[0]));
         }
-        if (list.isEmpty()) {
-            document.remove(field);
-        } else {
-            document.set(field, list);
-        }
+        DocumentWriter.putArray(document, field, list);
     }
 
     @Override

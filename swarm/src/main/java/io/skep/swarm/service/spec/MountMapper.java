@@ -1,8 +1,7 @@
 package io.skep.swarm.service.spec;
 
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
@@ -19,13 +18,9 @@ final class MountMapper {
 
     private MountMapper() {}
 
-    /** Sorts mounts by target, because the engine keeps whatever order it is given. */
-    static List<Entries> sortMounts(List<Value> mounts) {
-        return mounts.stream()
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .sorted(Comparator.comparing(MountMapper::target))
-                .toList();
+    /** Sorts mounts by target. */
+    static List<Entries> sortMounts(List<Entries> mounts) {
+        return ServiceBlocks.sorted(mounts, MountMapper::target, Comparator.<String>naturalOrder());
     }
 
     static void write(ObjectNode container, Entries spec) {
@@ -33,22 +28,18 @@ final class MountMapper {
             return;
         }
         ArrayNode documents = EngineJson.array();
-        for (Entries mount : sortMounts(Values.itemsOf(spec, "mount"))) {
+        for (Entries mount : sortMounts(ServiceBlocks.of(spec).mount())) {
             ObjectNode document = unmanagedFields(container.path("Mounts"), target(mount));
             MountFields.TABLE.write(document, mount);
             documents.add(document);
         }
-        if (documents.isEmpty()) {
-            container.remove("Mounts");
-        } else {
-            container.set("Mounts", documents);
-        }
+        DocumentWriter.putArray(container, "Mounts", documents);
     }
 
     static void read(JsonNode container, Entries reference, ObservedValues values) {
-        Map<String, Entries> desired = sortMounts(Values.itemsOf(reference, "mount")).stream()
+        Map<String, Entries> desired = ServiceBlocks.of(reference).mount().stream()
                 .collect(Collectors.toMap(MountMapper::target, mount -> mount, (first, _) -> first));
-        List<Value> mounts = new ArrayList<>();
+        List<Entries> mounts = new ArrayList<>();
         for (JsonNode document : container.path("Mounts")) {
             Entries mount = desired.getOrDefault(document.path("Target").asString(""), Entries.NONE);
             mounts.add(MountFields.TABLE.read(document, mount, Entries.NONE));
@@ -68,6 +59,6 @@ final class MountMapper {
     }
 
     private static String target(Entries mount) {
-        return Values.textOf(mount, "target").orElse("");
+        return ServiceSpec.Mount.of(mount).target();
     }
 }

@@ -7,8 +7,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,20 +18,6 @@ public final class RemovedFields {
 
     private static final String ATTRIBUTES = "attributes";
 
-    /**
-     * The JSON pointers of the objects that nested blocks map to. If any attribute of a block is deleted, the whole
-     * object is removed, and the attributes that remain in the spec are written again.
-     */
-    private static final Map<String, String> BLOCK_POINTERS = Map.ofEntries(
-            Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),
-            Map.entry("dns", "/TaskTemplate/ContainerSpec/DNSConfig"),
-            Map.entry("privileges", "/TaskTemplate/ContainerSpec/Privileges"),
-            Map.entry("restart", "/TaskTemplate/RestartPolicy"),
-            Map.entry("resources", "/TaskTemplate/Resources"),
-            Map.entry("log", "/TaskTemplate/LogDriver"),
-            Map.entry("update", "/UpdateConfig"),
-            Map.entry("rollback", "/RollbackConfig"));
-
     private RemovedFields() {}
 
     /** Returns the labels and attributes that the differences delete. */
@@ -41,7 +25,7 @@ public final class RemovedFields {
         List<String> attributes = differences.stream()
                 .filter(difference -> difference.after() instanceof Value.Nothing)
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
-                .filter(name -> pointerOf(name).isPresent())
+                .filter(name -> ServiceSchema.pointerOf(name).isPresent())
                 .distinct()
                 .sorted()
                 .toList();
@@ -52,7 +36,7 @@ public final class RemovedFields {
     /** Removes the labels and attributes from a document. Call this before writing the desired spec. */
     public static void removeFrom(ObjectNode document, Entries removed) {
         for (String attribute : Values.textsOf(removed, ATTRIBUTES)) {
-            String pointer = pointerOf(attribute).orElse("/");
+            String pointer = ServiceSchema.pointerOf(attribute).orElse("/");
             int lastSlash = pointer.lastIndexOf('/');
             JsonNode parent = lastSlash == 0 ? document : document.at(pointer.substring(0, lastSlash));
             if (parent instanceof ObjectNode object) {
@@ -60,9 +44,5 @@ public final class RemovedFields {
             }
         }
         OwnerLabels.remove(DocumentWriter.getOrCreateObject(document, "Labels"), removed);
-    }
-
-    private static Optional<String> pointerOf(String attribute) {
-        return Optional.ofNullable(BLOCK_POINTERS.get(attribute)).or(() -> ServiceSchema.FIELDS.pointerOf(attribute));
     }
 }

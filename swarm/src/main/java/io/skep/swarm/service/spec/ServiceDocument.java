@@ -5,16 +5,24 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.secret.ContentKind;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,18 +31,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServiceDocument {
 
+    private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
+
     private ServiceDocument() {}
 
     /** Puts a spec in canonical form, and fills in the defaults that the schema cannot express. */
     public static Entries normalize(Entries body) {
-        Entries spec = body.with("port", items(EndpointMapper.sortPorts(Values.itemsOf(body, "port"))))
-                .with("mount", items(MountMapper.sortMounts(Values.itemsOf(body, "mount"))));
-        return ModeMapper.normalize(NetworkMapper.normalize(FileMapper.normalize(normalizeUlimits(spec))));
+        ServiceBlocks blocks = ServiceBlocks.of(body);
+        Entries spec = body.with("port", items(sortPorts(blocks.port())))
+                .with("mount", items(MountMapper.sortMounts(blocks.mount())));
+        return normalizeMode(NetworkMapper.normalize(FileMapper.normalize(normalizeUlimits(spec))));
     }
 
     /** Shortens each ulimit with equal soft and hard limits to a single number. */
     private static Entries normalizeUlimits(Entries body) {
-        TreeMap<String, String> limits = new TreeMap<>(Values.textMapOf(body, "ulimits"));
+        TreeMap<String, String> limits = new TreeMap<>(ServiceSpec.of(body).ulimits());
         if (limits.isEmpty()) {
             return body;
         }
@@ -54,14 +65,16 @@ public final class ServiceDocument {
         ObjectNode task = DocumentWriter.getOrCreateObject(current, "TaskTemplate");
         ObjectNode container = DocumentWriter.getOrCreateObject(task, "ContainerSpec");
         ContainerMapper.write(container, spec);
-        CredentialSpecMapper.write(container, spec, references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
+        CredentialSpecMapper.write(
+                container, ServiceSpec.of(spec), references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
         FileMapper.write(container, spec, references.contents());
-        TaskTemplateMapper.write(task, spec);
+        writeRestartAndLog(task, spec);
         NetworkMapper.write(task, spec, references.networks(), references.deposedNetworks());
-        ModeMapper.write(current, spec);
+        writeMode(DocumentWriter.getOrCreateObject(current, "Mode"), spec);
         ServiceSchema.FIELDS.write(current, spec);
-        UpdateConfigMapper.write(current, spec);
-        EndpointMapper.write(current, spec);
+        writeRollout(current, spec, "update", "UpdateConfig");
+        writeRollout(current, spec, "rollback", "RollbackConfig");
+        writeEndpoint(current, spec);
         return current;
     }
 
@@ -82,16 +95,19 @@ public final class ServiceDocument {
         ContainerMapper.read(task.path("ContainerSpec"), reference, values);
         FileMapper.read(task.path("ContainerSpec"), contentReferences, values);
         CredentialSpecMapper.read(task.path("ContainerSpec"), contentReferences, values);
-        TaskTemplateMapper.read(task, ModeMapper.isJob(spec), reference, values);
-        UpdateConfigMapper.read(spec, reference, values);
-        EndpointMapper.read(spec, values);
-        ModeMapper.read(spec, values);
+        ServiceBlocks blocks = ServiceBlocks.of(reference);
+        readRestartAndLog(task, ServiceMode.of(spec).isJob(), blocks.restart(), values);
+        readEndpoint(spec, values);
+
         NetworkMapper.read(task, reference, networkNames, values);
         values.put("labels", OwnerLabels.userLabels(spec.path("Labels")))
-                // The swarm does not store these attributes.
-                .put("wait", reference.get("wait"))
-                .put("resolve_image", reference.get("resolve_image"))
-                .put("registry_auth", reference.get("registry_auth"));
+                .put("mode", Values.text(ServiceMode.of(spec).keyword()))
+                .number("replicas", spec.at("/Mode/Replicated/Replicas"))
+                .number("replicas", spec.at("/Mode/ReplicatedJob/TotalCompletions"))
+                .number("max_concurrent", spec.at("/Mode/ReplicatedJob/MaxConcurrent"))
+                .block("update", readRollout(spec.path("UpdateConfig"), blocks.update()))
+                .block("rollback", readRollout(spec.path("RollbackConfig"), blocks.rollback()));
+        ServiceSchema.NOT_STORED.forEach(name -> values.put(name, reference.get(name)));
         Entries observed = ServiceSchema.FIELDS.read(spec, reference, values.entries());
         // Every forced update increments this counter, so it is compared only if the spec sets it.
         return reference.entries().containsKey("force_update")
@@ -101,5 +117,148 @@ public final class ServiceDocument {
 
     private static Value items(List<Entries> blocks) {
         return new Items(List.copyOf(blocks));
+    }
+
+    /** Returns the spec with the defaults that depend on its mode filled in. */
+    private static Entries normalizeMode(Entries body) {
+        ServiceSpec service = ServiceSpec.of(body);
+        Entries spec = service.mode().isGlobal() ? body.with("replicas", Value.NOTHING) : body;
+        if (service.mode() == ServiceMode.REPLICATED_JOB
+                && service.maxConcurrent().isEmpty()) {
+            spec = spec.with("max_concurrent", Values.number(1));
+        }
+        return service.mode().isJob() && service.restartCondition().isEmpty()
+                ? spec.with("restart", Entries.NONE.with("condition", Values.text("on-failure")))
+                : spec;
+    }
+
+    private static void writeMode(ObjectNode mode, Entries spec) {
+        switch (ServiceSpec.of(spec).mode()) {
+            case GLOBAL -> DocumentWriter.getOrCreateObject(mode, "Global");
+            case GLOBAL_JOB -> DocumentWriter.getOrCreateObject(mode, "GlobalJob");
+            case REPLICATED_JOB ->
+                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "ReplicatedJob"))
+                        .number("replicas", "TotalCompletions")
+                        .number("max_concurrent", "MaxConcurrent");
+            case REPLICATED ->
+                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "Replicated"))
+                        .number("replicas", "Replicas");
+        }
+    }
+
+    private static void writeRestartAndLog(ObjectNode task, Entries spec) {
+        new DocumentWriter(spec, task)
+                .block(
+                        "restart",
+                        "RestartPolicy",
+                        restart -> restart.text("condition", "Condition")
+                                .nanos("delay", "Delay")
+                                .number("max_attempts", "MaxAttempts")
+                                .nanos("window", "Window"))
+                .block("log", "LogDriver", log -> log.text("driver", "Name").map("options", "Options"));
+    }
+
+    /**
+     * Reads the restart policy and the log driver.
+     *
+     * @param job whether the service is a job; for a job, the engine treats the condition "any" or an unset condition
+     *     as "on-failure"
+     */
+    private static void readRestartAndLog(JsonNode task, boolean job, Entries restart, ObservedValues values) {
+        JsonNode policy = task.path("RestartPolicy");
+        values.block(
+                "restart",
+                new ObservedValues()
+                        .put("condition", readCondition(policy, job))
+                        .nanos("delay", policy.path("Delay"), restart)
+                        .number("max_attempts", policy.path("MaxAttempts"))
+                        .nanos("window", policy.path("Window"), restart));
+        JsonNode log = task.path("LogDriver");
+        if (!log.isMissingNode()) {
+            values.block(
+                    "log", new ObservedValues().text("driver", log.path("Name")).map("options", log.path("Options")));
+        }
+    }
+
+    private static Value readCondition(JsonNode policy, boolean job) {
+        String condition = policy.path("Condition").asString("");
+        if (job && (condition.isEmpty() || condition.equals("any"))) {
+            return Values.text("on-failure");
+        }
+        return condition.isEmpty() ? Value.NOTHING : Values.text(condition);
+    }
+
+    private static void writeRollout(ObjectNode service, Entries spec, String name, String field) {
+        new DocumentWriter(spec, service)
+                .block(
+                        name,
+                        field,
+                        rollout -> rollout.number("parallelism", "Parallelism")
+                                .text("failure_action", "FailureAction")
+                                .nanos("delay", "Delay")
+                                .nanos("monitor", "Monitor")
+                                .text("order", "Order")
+                                .decimal("max_failure_ratio", "MaxFailureRatio"));
+    }
+
+    private static ObservedValues readRollout(JsonNode document, Entries reference) {
+        ObservedValues values = new ObservedValues();
+        if (document.isMissingNode()) {
+            return values;
+        }
+        values.put("parallelism", Values.number(document.path("Parallelism").asLong(0)))
+                // The engine omits a delay of zero.
+                .put("delay", Durations.toValue(document.path("Delay").asLong(0), reference, "delay"))
+                .text("failure_action", document.path("FailureAction"))
+                .put("monitor", monitor(document.path("Monitor").asLong(0), reference))
+                .put("max_failure_ratio", new Numeric(ratio(document.path("MaxFailureRatio"))))
+                .text("order", document.path("Order"));
+        return values;
+    }
+
+    /** The engine omits a period of zero and monitors for its default instead, so an omitted period stands for both. */
+    private static Value monitor(long nanos, Entries reference) {
+        boolean omitted = nanos == 0 && Durations.nanos(reference, "monitor").orElse(-1L) != 0;
+        return Durations.toValue(omitted ? DEFAULT_MONITOR.toNanos() : nanos, reference, "monitor");
+    }
+
+    private static BigDecimal ratio(JsonNode node) {
+        return node.isNumber() ? new BigDecimal(node.asString()) : BigDecimal.ZERO;
+    }
+
+    private static List<Entries> sortPorts(List<Entries> ports) {
+        return ServiceBlocks.sorted(ports, ServiceSpec.Port::of, ServiceSpec.Port.ORDER);
+    }
+
+    private static void writeEndpoint(ObjectNode service, Entries spec) {
+        ObjectNode endpoint = DocumentWriter.getOrCreateObject(service, "EndpointSpec");
+        new DocumentWriter(spec, endpoint).text("endpoint_mode", "Mode");
+        if (!spec.entries().containsKey("port")) {
+            return;
+        }
+        ArrayNode documents = EngineJson.array();
+        for (Entries port : sortPorts(ServiceBlocks.of(spec).port())) {
+            new DocumentWriter(port, documents.addObject())
+                    .text("protocol", "Protocol")
+                    .number("target", "TargetPort")
+                    .number("published", "PublishedPort")
+                    .text("mode", "PublishMode");
+        }
+        DocumentWriter.putArray(endpoint, "Ports", documents);
+    }
+
+    private static void readEndpoint(JsonNode service, ObservedValues values) {
+        JsonNode endpoint = service.path("EndpointSpec");
+        List<Entries> ports = new ArrayList<>();
+        for (JsonNode document : endpoint.path("Ports")) {
+            ports.add(new ObservedValues()
+                    .text("protocol", document.path("Protocol"))
+                    .number("target", document.path("TargetPort"))
+                    .number("published", document.path("PublishedPort"))
+                    .text("mode", document.path("PublishMode"))
+                    .entries());
+        }
+        values.put("endpoint_mode", Values.text(endpoint.path("Mode").asString("vip")))
+                .blocks("port", sortPorts(ports));
     }
 }

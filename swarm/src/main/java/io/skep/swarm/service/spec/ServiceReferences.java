@@ -6,7 +6,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.secret.ContentKind;
-import io.skep.swarm.secret.Contents;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -33,27 +32,27 @@ public record ServiceReferences(
         this(networks, Set.of(), contents);
     }
 
-    public static ServiceReferences resolve(EngineReader manager, ReadContext context, Entries spec)
+    public static ServiceReferences resolve(EngineReader manager, ReadContext context, ServiceSpec spec)
             throws RemoteException, InterruptedException {
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);
         for (ContentKind kind : ContentKind.values()) {
             Map<String, Entries> resolved = new TreeMap<>();
-            for (String source : FileMapper.sources(spec, kind)) {
-                resolved.put(source, Contents.resolveReference(manager, context, kind, source));
+            for (String source : spec.contentReferences(kind)) {
+                resolved.put(source, kind.resolve(manager, context, source));
             }
             contents.put(kind, resolved);
         }
-        List<String> networks = NetworkMapper.references(spec);
+        List<String> networks = spec.networkReferences();
         return new ServiceReferences(
                 Networks.resolveIds(manager, context, networks), Networks.deposedIds(context, networks), contents);
     }
 
     /** Returns a spec's references to secrets and configs, by object ID. */
-    public static Map<String, String> contentReferencesById(ReadContext context, Entries spec) {
+    public static Map<String, String> contentReferencesById(ReadContext context, ServiceSpec spec) {
         Map<String, String> references = new HashMap<>();
         for (ContentKind kind : ContentKind.values()) {
-            for (String source : FileMapper.sources(spec, kind)) {
-                Contents.acceptableIds(context, kind, source).forEach(id -> references.put(id, source));
+            for (String source : spec.contentReferences(kind)) {
+                kind.acceptableIds(context, source).forEach(id -> references.put(id, source));
             }
         }
         return references;

@@ -12,6 +12,8 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The schema of the {@code service} block. */
 public final class ServiceSchema {
@@ -25,7 +27,7 @@ public final class ServiceSchema {
     /** The attributes that each map to a single field of the Engine API's service spec. */
     static final FieldTable FIELDS = ContainerFields.TABLE.concat(TaskFields.TABLE);
 
-    private static final Schema NETWORK = Schema.of(
+    static final Schema NETWORK = Schema.of(
             required("source", new Type.Reference(Kinds.NETWORK), "The network to attach: network.NAME."),
             defaulted(
                     "aliases",
@@ -149,7 +151,44 @@ public final class ServiceSchema {
                                             .withAttributes(List.of(CredentialSpecMapper.CONFIG))))
             .withBlock("log", false, false, LOG);
 
+    /** The attributes that only tell skep what to do. The swarm does not store them. */
+    static final List<String> NOT_STORED = List.of("wait", "resolve_image", "registry_auth");
+
+    /** The attributes that {@link ServiceDocument} itself writes outside the task template and the endpoint. */
+    private static final List<String> SERVICE_LEVEL = List.of("replicas", "max_concurrent", "labels");
+
+    /**
+     * The JSON pointers of the objects that nested blocks map to. If any attribute of a block is deleted, the whole
+     * object is removed, and the attributes that remain in the spec are written again.
+     */
+    private static final Map<String, String> BLOCK_POINTERS = Map.ofEntries(
+            Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),
+            Map.entry("dns", "/TaskTemplate/ContainerSpec/DNSConfig"),
+            Map.entry("privileges", "/TaskTemplate/ContainerSpec/Privileges"),
+            Map.entry("restart", "/TaskTemplate/RestartPolicy"),
+            Map.entry("resources", "/TaskTemplate/Resources"),
+            Map.entry("log", "/TaskTemplate/LogDriver"),
+            Map.entry("update", "/UpdateConfig"),
+            Map.entry("rollback", "/RollbackConfig"));
+
     private ServiceSchema() {}
+
+    /** Returns where an attribute or block is in the Engine API's service spec, if it is in one place. */
+    static Optional<String> pointerOf(String attribute) {
+        return Optional.ofNullable(BLOCK_POINTERS.get(attribute)).or(() -> FIELDS.pointerOf(attribute));
+    }
+
+    /** Returns whether the swarm changes an attribute or block without touching tasks, as it does outside their template. */
+    public static boolean leavesTasksAlone(String attribute) {
+        return pointerOf(attribute)
+                .map(pointer -> !pointer.startsWith("/TaskTemplate/") && !pointer.startsWith("/EndpointSpec/"))
+                .orElse(NOT_STORED.contains(attribute) || SERVICE_LEVEL.contains(attribute));
+    }
+
+    /** Returns whether a change of this attribute alone replaces only the tasks on nodes that break the new constraints. */
+    public static boolean isPlacement(String attribute) {
+        return pointerOf(attribute).orElse("").startsWith("/TaskTemplate/Placement/");
+    }
 
     private static Schema blockSchema(String block) {
         return Schema.EMPTY.withAttributes(FIELDS.attributesOf(block));

@@ -4,6 +4,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -12,6 +13,7 @@ import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.secret.ContentKind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,7 @@ public record ServiceSpec(
         long maxPerNode,
         Resources resources,
         Update update,
-        Restart restart,
+        Optional<Restart> restart,
         Health health,
         Privileges privileges,
         Optional<Log> log,
@@ -60,10 +62,21 @@ public record ServiceSpec(
     private static final SpecReader<ServiceSpec> READER = SpecReader.of(ServiceSpec.class, ServiceSchema.SCHEMA);
 
     /** A {@code network} block. */
-    public record Attachment(String source, List<String> aliases, Map<String, String> options) {}
+    public record Attachment(String source, List<String> aliases, Map<String, String> options) {
+        private static final SpecReader<Attachment> READER = SpecReader.of(Attachment.class, ServiceSchema.NETWORK);
+
+        static Attachment of(Entries block) {
+            return READER.read(block);
+        }
+    }
 
     /** A {@code port} block. {@code published} is empty if the swarm chooses the port. */
     public record Port(long target, Optional<Long> published, String protocol, String mode) {
+        /** The order in which a spec has its ports, and in which they are sent to the engine. */
+        public static final Comparator<Port> ORDER = Comparator.comparingLong(Port::target)
+                .thenComparing(port -> port.published().orElse(0L))
+                .thenComparing(Port::protocol);
+
         private static final SpecReader<Port> READER = SpecReader.of(Port.class, ServiceSchema.PORT);
 
         public static Port of(Entries block) {
@@ -73,6 +86,11 @@ public record ServiceSpec(
         /** Returns whether the port is published only where a task runs, instead of through the routing mesh. */
         public boolean isHostMode() {
             return mode.equals("host");
+        }
+
+        /** The engine keeps host-mode ports in a map by target and protocol, so it publishes only the last of such ports. */
+        public boolean sharesHostTargetWith(Port other) {
+            return isHostMode() && other.isHostMode() && target == other.target && protocol.equals(other.protocol);
         }
     }
 
@@ -125,7 +143,7 @@ public record ServiceSpec(
         }
     }
 
-    public record Restart(String condition) {}
+    public record Restart(Value condition) {}
 
     public record Health(List<String> command) {}
 
@@ -137,6 +155,15 @@ public record ServiceSpec(
 
     public static ServiceSpec of(Entries spec) {
         return READER.read(spec);
+    }
+
+    /** Returns the ports of which no part is sensitive or unknown until apply, in the order in which the engine gets them. */
+    public static List<Port> plainPorts(Entries spec) {
+        return ServiceBlocks.of(spec).port().stream()
+                .filter(port -> !OpaqueValues.containsUnknown(port) && !OpaqueValues.containsSecret(port))
+                .map(Port::of)
+                .sorted(Port.ORDER)
+                .toList();
     }
 
     /** Returns the image, unless it is sensitive or unknown until apply. */
@@ -151,6 +178,13 @@ public record ServiceSpec(
                 : Optional.empty();
     }
 
+    /** Returns the condition in the {@code restart} block, or empty if there is no block or it is not known yet. */
+    public Optional<String> restartCondition() {
+        return restart.flatMap(block -> Values.revealed(block.condition()) instanceof Value.Text(String text)
+                ? Optional.of(text)
+                : Optional.empty());
+    }
+
     /** Returns whether the service is meant to keep any task running. */
     public boolean hasLastingTasks() {
         return !mode.isJob() && (mode.isGlobal() || replicas > 0);
@@ -163,7 +197,10 @@ public record ServiceSpec(
 
     /** Returns the ports that are published through the routing mesh. */
     public List<Port> ingressPorts() {
-        return ports.stream().filter(port -> !port.isHostMode()).toList();
+        return ports.stream()
+                .filter(port -> !port.isHostMode())
+                .sorted(Port.ORDER)
+                .toList();
     }
 
     /** Returns the references to networks, without duplicates. */
@@ -178,6 +215,12 @@ public record ServiceSpec(
         return networkReferences().stream()
                 .map(reference -> ObjectNames.resolveReference(Kinds.NETWORK, reference))
                 .toList();
+    }
+
+    Optional<Attachment> attachment(String reference) {
+        return attachments.stream()
+                .filter(block -> block.source().equals(reference))
+                .findFirst();
     }
 
     public List<ContentFile> files(ContentKind kind) {

@@ -29,10 +29,9 @@ final class BuildConverter {
     /**
      * Returns the body of the block.
      *
-     * @param stackBody the body of the {@code stack} block
      * @param defaultContext the directory of the stack's first Compose file
      */
-    static Entries convert(ComposeService service, Entries stackBody, String defaultContext) {
+    static Entries convert(ComposeService service, StackSpec stack, String defaultContext) {
         Mapping build = service.definition().mapping("build");
         SourceRange location = service.location("build");
         BlockDraft draft = new BlockDraft(new ImageBlock().schema(), service.path("build"), location, service.stack());
@@ -43,7 +42,7 @@ final class BuildConverter {
         if (!secrets.equals(Entries.NONE)) {
             draft.put(ImageSchema.SECRETS, secrets, "secrets", build.keyRange("secrets"));
         }
-        List<String> platforms = build.get("platforms").map(YamlNode::texts).orElse(List.of());
+        List<String> platforms = build.texts("platforms");
         Optional<String> platform = service.definition()
                 .text("platform")
                 .or(() -> platforms.stream().findFirst());
@@ -66,14 +65,14 @@ final class BuildConverter {
             }
         }
         return draft.build()
-                .with(ImageSchema.BUILD_HOST, stackBody.get("build_host"))
-                .with(ImageSchema.PRELOAD, stackBody.get("build_preload"));
+                .with(ImageSchema.BUILD_HOST, stack.buildHost())
+                .with(ImageSchema.PRELOAD, stack.buildPreload());
     }
 
     /** A secret's ID in the build is its {@code target}, or else its name. */
     private static Entries secrets(ComposeService service, Mapping build) {
         Map<String, Value> values = new TreeMap<>();
-        for (YamlNode item : build.get("secrets").map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode item : build.items("secrets")) {
             String source = (item instanceof Mapping secret ? secret.text("source") : YamlNode.text(item)).orElse("");
             String id = item instanceof Mapping secret ? secret.text("target").orElse(source) : source;
             Optional<Mapping> definition = service.stack()

@@ -2,15 +2,10 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * A Compose service that is being converted to a {@code service} block.
@@ -46,9 +41,11 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
                 .ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, location(key)));
     }
 
-    /** Copies a key of the service that holds name-value pairs to a map attribute. */
-    void copyDictionary(String key, String attribute) {
-        definition.get(key).ifPresent(value -> draft.put(attribute, toMapValue(value), key, location(key)));
+    /** Copies a key that holds name-value pairs to a map attribute of a block. Does nothing if the key is absent. */
+    static void copyMap(Mapping source, String key, String path, BlockDraft target, String attribute) {
+        if (source.has(key)) {
+            target.put(attribute, Values.textEntries(ComposeMerger.strings(source, key)), path, source.keyRange(key));
+        }
     }
 
     /** Returns the source location of a key of the service. */
@@ -78,31 +75,5 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
         stack.unsupportedKeys()
                 .diagnostics()
                 .add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
-    }
-
-    /** Converts name-value pairs to the value of a map attribute. A name without a value maps to an empty string. */
-    static Entries toMapValue(YamlNode value) {
-        return Values.textEntries(toStringMap(value));
-    }
-
-    /** Converts name-value pairs to a sorted map. A name without a value maps to an empty string. */
-    static Map<String, String> toStringMap(YamlNode value) {
-        TreeMap<String, String> entries = new TreeMap<>();
-        if (ComposeMerger.toDictionary(value) instanceof Mapping mapping) {
-            mapping.entries()
-                    .forEach((key, entry) ->
-                            entries.put(key, YamlNode.text(entry.value()).orElse("")));
-        }
-        return entries;
-    }
-
-    /** Wraps a map as a value. */
-    static Value toValue(Map<String, Value> entries) {
-        return Entries.of(entries);
-    }
-
-    /** Returns the value of a key if it is a mapping. */
-    static Optional<Mapping> nestedMapping(Mapping source, String key) {
-        return source.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
     }
 }

@@ -2,9 +2,13 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
+import io.skep.swarm.compose.ComposeReader;
+import io.skep.swarm.compose.EnvFile;
 import io.skep.swarm.compose.ShellWords;
+import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
@@ -15,6 +19,8 @@ import java.util.TreeMap;
 
 /** Converts the container settings of a service, such as its image, command, user and process limits. */
 final class ContainerConverter {
+
+    private static final String IMAGE_LABEL = "com.docker.stack.image";
 
     private ContainerConverter() {}
 
@@ -34,7 +40,7 @@ final class ContainerConverter {
         service.copyScalar("isolation", "isolation");
         service.copyScalar("oom_score_adj", "oom_score_adj");
         service.copyStrings("group_add", "groups");
-        service.copyDictionary("sysctls", "sysctls");
+        ComposeService.copyMap(service.definition(), "sysctls", "sysctls", service.draft(), "sysctls");
         convertCapabilities(service, "cap_add");
         convertCapabilities(service, "cap_drop");
         convertUlimits(service);
@@ -86,7 +92,7 @@ final class ContainerConverter {
     }
 
     private static void convertUlimits(ComposeService service) {
-        ComposeService.nestedMapping(service.definition(), "ulimits").ifPresent(limits -> {
+        service.definition().nested("ulimits").ifPresent(limits -> {
             Map<String, Value> amounts = new TreeMap<>();
             limits.entries().forEach((name, entry) -> {
                 String amount = entry.value() instanceof Mapping softAndHard
@@ -95,7 +101,7 @@ final class ContainerConverter {
                         : YamlNode.text(entry.value()).orElse("");
                 amounts.put(name, Values.text(amount));
             });
-            service.draft().put("ulimits", ComposeService.toValue(amounts), "ulimits", service.location("ulimits"));
+            service.draft().put("ulimits", Entries.of(amounts), "ulimits", service.location("ulimits"));
         });
     }
 
@@ -129,7 +135,8 @@ final class ContainerConverter {
 
     private static void convertCredentialSpec(ComposeService service) {
         SourceRange location = service.location("credential_spec");
-        ComposeService.nestedMapping(service.definition(), "credential_spec")
+        service.definition()
+                .nested("credential_spec")
                 .ifPresent(spec -> service.draft()
                         .block("privileges", "credential_spec", location)
                         .flatMap(privileges -> privileges.block("credential_spec", "credential_spec", location))
@@ -142,5 +149,93 @@ final class ContainerConverter {
         spec.text("config")
                 .flatMap(source -> FileMountsConverter.resolveReference(service, "config", source, location))
                 .ifPresent(reference -> draft.put("config", reference, "config", location));
+    }
+
+    /**
+     * Converts {@code healthcheck}. A {@code test} that is a string runs in a shell. Without a {@code test}, the image's
+     * health check command is used.
+     */
+    static void convertHealthcheck(ComposeService service) {
+        service.definition().nested("healthcheck").ifPresent(check -> {
+            SourceRange location = service.location("healthcheck");
+            Optional<BlockDraft> health = service.draft().block("health", "healthcheck", location);
+            if (health.isEmpty()) {
+                return;
+            }
+            if (check.text("disable").filter("true"::equals).isPresent()) {
+                health.get().put("command", Values.texts(List.of("NONE")), "disable", check.keyRange("disable"));
+                return;
+            }
+            health.get()
+                    .put(
+                            "command",
+                            Values.texts(check.text("test")
+                                    .map(text -> List.of("CMD-SHELL", text))
+                                    .orElseGet(() -> check.texts("test"))),
+                            "test",
+                            check.keyRange("test"));
+            ComposeService.copyScalars(
+                    check, health.get(), "interval", "timeout", "retries", "start_period", "start_interval");
+        });
+    }
+
+    /** Converts {@code logging}. Options without a driver apply to {@code json-file}, the usual default of engines. */
+    static void convertLogging(ComposeService service) {
+        service.definition()
+                .nested("logging")
+                .filter(logging -> !logging.entries().isEmpty())
+                .ifPresent(logging -> service.draft()
+                        .block("log", "logging", service.location("logging"))
+                        .ifPresent(log -> fillLog(service, logging, log)));
+    }
+
+    private static void fillLog(ComposeService service, Mapping logging, BlockDraft log) {
+        if (logging.text("driver").isEmpty()) {
+            service.warn(
+                    "Logging driver not set",
+                    "logging",
+                    "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
+                    service.location("logging"));
+        }
+        log.put(
+                "driver",
+                Values.text(logging.text("driver").orElse("json-file")),
+                "driver",
+                logging.keyRange("driver"));
+        ComposeService.copyMap(logging, "options", "options", log, "options");
+    }
+
+    /**
+     * Converts the labels of a service and its containers, and adds the labels that {@code docker stack} uses to recognize
+     * its services.
+     */
+    static void convertLabels(ComposeService service) {
+        StackNames names = service.stack().names();
+        SourceRange location = service.definition().range();
+        Entries serviceLabels = names.labels(service.definition().mapping("deploy"));
+        String image = service.definition().text("image").orElse("");
+        service.draft().put("labels", serviceLabels.with(IMAGE_LABEL, Values.text(image)), "deploy.labels", location);
+        Entries containerLabels = readLabelFiles(service).overlaidWith(names.labels(service.definition()));
+        service.draft().put("container_labels", containerLabels, "labels", location);
+    }
+
+    private static Entries readLabelFiles(ComposeService service) {
+        Entries labels = Entries.NONE;
+
+        for (YamlNode file : service.definition().items("label_file")) {
+            labels = labels.overlaidWith(service.stack()
+                    .reader()
+                    .readEnvFile(
+                            YamlNode.text(file).orElse(""),
+                            ComposeReader.EnvFormat.INTERPOLATION,
+                            true,
+                            service.stack().variables(),
+                            _ -> Optional.empty(),
+                            file.range())
+                    .map(EnvFile.Parsed::variables)
+                    .map(Values::textEntries)
+                    .orElse(Entries.NONE));
+        }
+        return labels;
     }
 }

@@ -25,14 +25,12 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
 
     /** Fills in the block. Reports an error and returns false if the content is not available. */
     boolean fill(Mapping content, BlockDraft draft) {
-        draft.put("labels", stack.names().labels(content.get("labels")), "labels", location);
+        draft.put("labels", stack.names().labels(content), "labels", location);
         ComposeService.copyScalar(content, "template_driver", "template_driver", draft, "template");
         if (kind == ContentKind.SECRET && content.text("driver").isPresent()) {
             draft.block("driver", "driver", location).ifPresent(driver -> {
                 ComposeService.copyScalar(content, "driver", "driver", driver, "name");
-                content.get("driver_opts")
-                        .ifPresent(options ->
-                                driver.put("options", ComposeService.toMapValue(options), "driver_opts", location));
+                ComposeService.copyMap(content, "driver_opts", "driver_opts", driver, "options");
             });
             return true;
         }

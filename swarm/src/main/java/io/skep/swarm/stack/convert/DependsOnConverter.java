@@ -1,8 +1,8 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
-import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,7 +64,7 @@ final class DependsOnConverter {
             String name = queue.remove();
             for (Dependency dependency : converter.dependencies(name)) {
                 if (converter.reasonToIgnore(name, dependency).isEmpty()) {
-                    awaited.add(service.stack().names().address("service", dependency.service()));
+                    awaited.add(service.stack().names().address(Kinds.SERVICE, dependency.service()));
                 }
                 if (seen.add(dependency.service())) {
                     queue.add(dependency.service());
@@ -85,7 +85,7 @@ final class DependsOnConverter {
                             entries.keyRange(other)))
                     .toList();
         }
-        return service.get(KEY).map(YamlNode::texts).orElse(List.of()).stream()
+        return service.texts(KEY).stream()
                 .map(other -> new Dependency(other, STARTED, true, service.keyRange(KEY)))
                 .toList();
     }

@@ -2,14 +2,18 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Converts {@code deploy} and {@code platform}: replicas, placement, and the update, rollback and restart policies. */
 final class DeployConverter {
@@ -48,7 +52,7 @@ final class DeployConverter {
         convertBlock(service, deploy, "update_config", "update", ROLLOUT_KEYS);
         convertBlock(service, deploy, "rollback_config", "rollback", ROLLOUT_KEYS);
         convertBlock(service, deploy, "restart_policy", "restart", "condition", "delay", "max_attempts", "window");
-        ComposeService.nestedMapping(deploy, "placement").ifPresent(placement -> convertPlacement(service, placement));
+        deploy.nested("placement").ifPresent(placement -> convertPlacement(service, placement));
         service.definition().text("platform").ifPresent(platform -> convertPlatform(service, platform));
     }
 
@@ -67,7 +71,7 @@ final class DeployConverter {
     }
 
     private static void convertBlock(ComposeService service, Mapping deploy, String key, String block, String... keys) {
-        ComposeService.nestedMapping(deploy, key)
+        deploy.nested(key)
                 .filter(settings -> !settings.entries().isEmpty())
                 .ifPresent(settings -> service.draft()
                         .block(block, "deploy." + key, deploy.keyRange(key))
@@ -76,26 +80,89 @@ final class DeployConverter {
 
     private static void convertPlacement(ComposeService service, Mapping placement) {
         BlockDraft draft = service.draft();
-        placement
-                .get("constraints")
-                .ifPresent(value -> draft.put(
-                        "constraints",
-                        Values.texts(YamlNode.texts(value).stream()
-                                .map(String::strip)
-                                .toList()),
-                        "deploy.placement.constraints",
-                        placement.keyRange("constraints")));
+        if (placement.has("constraints")) {
+            List<String> constraints =
+                    placement.texts("constraints").stream().map(String::strip).toList();
+            draft.put(
+                    "constraints",
+                    Values.texts(constraints),
+                    "deploy.placement.constraints",
+                    placement.keyRange("constraints"));
+        }
         ComposeService.copyScalar(
                 placement, "max_replicas_per_node", "deploy.placement.max_replicas_per_node", draft, "max_per_node");
-        Optional<YamlNode> preferences = placement.get("preferences");
-        List<String> spreads = preferences.map(YamlNode::items).orElse(List.of()).stream()
-                .flatMap(preference -> preference instanceof Mapping mapping
-                        ? mapping.text("spread").stream()
-                        : Optional.<String>empty().stream())
+
+        List<String> spreads = placement.items("preferences").stream()
+                .flatMap(preference ->
+                        preference instanceof Mapping mapping ? mapping.text("spread").stream() : Stream.empty())
                 .toList();
         if (!spreads.isEmpty()) {
             Value spread = Values.texts(spreads);
             draft.put("spread", spread, "deploy.placement.preferences", placement.keyRange("preferences"));
+        }
+    }
+
+    /**
+     * Converts {@code deploy.resources} and its older service-level equivalents: {@code cpus}, {@code mem_limit}, {@code
+     * mem_reservation} and {@code pids_limit}.
+     */
+    static void convertResources(ComposeService service) {
+        Mapping resources = service.definition().mapping("deploy").mapping("resources");
+        Mapping limits = resources.mapping("limits");
+        Mapping reservations = resources.mapping("reservations");
+        convertAmount(service, limits, "cpus", "limits", "cpus", "cpus");
+        convertAmount(service, limits, "memory", "limits", "memory", "mem_limit");
+        convertAmount(service, limits, "pids", "limits", "pids", "pids_limit");
+        convertAmount(service, reservations, "cpus", "reservations", "cpus", "");
+        convertAmount(service, reservations, "memory", "reservations", "memory", "mem_reservation");
+        convertGenericResources(service, reservations);
+        if (reservations.has("devices")) {
+            service.reportUnsupported(
+                    "deploy.resources.reservations.devices",
+                    "A swarm does not pass devices to tasks. Advertise them on the nodes as generic resources.",
+                    reservations.keyRange("devices"));
+        }
+    }
+
+    private static void convertAmount(
+            ComposeService service, Mapping source, String key, String block, String attribute, String legacyKey) {
+        if (source.text(key).isPresent()) {
+            resourcesBlock(service, block, source)
+                    .ifPresent(draft -> ComposeService.copyScalar(source, key, key, draft, attribute));
+        } else if (!legacyKey.isEmpty()
+                && service.definition()
+                        .text(legacyKey)
+                        .filter(text -> !text.startsWith("-"))
+                        .isPresent()) {
+            resourcesBlock(service, block, service.definition())
+                    .ifPresent(draft ->
+                            ComposeService.copyScalar(service.definition(), legacyKey, legacyKey, draft, attribute));
+        }
+    }
+
+    private static Optional<BlockDraft> resourcesBlock(ComposeService service, String block, Mapping source) {
+        return service.draft()
+                .block("resources", "deploy.resources", source.range())
+                .flatMap(resources -> resources.block(block, block, source.range()));
+    }
+
+    private static void convertGenericResources(ComposeService service, Mapping reservations) {
+        Map<String, Value> amounts = new TreeMap<>();
+        for (YamlNode resource : reservations.items("generic_resources")) {
+            if (resource instanceof Mapping mapping) {
+                Mapping discrete = mapping.mapping("discrete_resource_spec");
+                amounts.put(
+                        discrete.text("kind").orElse(""),
+                        Values.text(discrete.text("value").orElse("")));
+            }
+        }
+        if (!amounts.isEmpty()) {
+            resourcesBlock(service, "reservations", reservations)
+                    .ifPresent(draft -> draft.put(
+                            "generic",
+                            Entries.of(amounts),
+                            "generic_resources",
+                            reservations.keyRange("generic_resources")));
         }
     }
 }

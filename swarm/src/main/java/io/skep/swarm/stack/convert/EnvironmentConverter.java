@@ -2,6 +2,7 @@ package io.skep.swarm.stack.convert;
 
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.ComposeReader.EnvFormat;
@@ -9,7 +10,6 @@ import io.skep.swarm.compose.ComposeVariables;
 import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,22 +41,11 @@ final class EnvironmentConverter {
 
     static void convert(ComposeService service) {
         EnvironmentConverter converter = new EnvironmentConverter(service);
-        service.definition()
-                .get("env_file")
-                .map(YamlNode::items)
-                .orElse(List.of())
-                .forEach(converter::addEnvFile);
-        if (service.definition()
-                        .get("environment")
-                        .map(ComposeMerger::toDictionary)
-                        .orElse(null)
-                instanceof Mapping mapping) {
-            mapping.entries().forEach(converter::addVariable);
-        }
-        SourceRange location =
-                service.location(service.definition().get("environment").isPresent() ? "environment" : "env_file");
+        service.definition().items("env_file").forEach(converter::addEnvFile);
+        ComposeMerger.dictionary(service.definition(), "environment").entries().forEach(converter::addVariable);
+        SourceRange location = service.location(service.definition().has("environment") ? "environment" : "env_file");
         if (!converter.environment.isEmpty()) {
-            service.draft().put("env", ComposeService.toValue(converter.environment), "environment", location);
+            service.draft().put("env", Entries.of(converter.environment), "environment", location);
         }
     }
 

@@ -9,7 +9,6 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import io.skep.swarm.compose.yaml.YamlNode.ScalarKind;
 import io.skep.swarm.compose.yaml.YamlNumber;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,8 +26,7 @@ final class FileMountsConverter {
     }
 
     private static void convert(ComposeService service, String section, String kind, String defaultDirectory) {
-        for (YamlNode item :
-                service.definition().get(section).map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode item : service.definition().items(section)) {
             Mapping file = item instanceof Mapping mapping
                     ? mapping
                     : new Mapping(Map.of("source", new YamlNode.Entry(item.range(), item)), item.range());
@@ -48,15 +46,17 @@ final class FileMountsConverter {
                                 "target",
                                 location);
                 ComposeService.copyScalars(file, block.get(), "uid", "gid");
-                file.get("mode")
-                        .ifPresent(mode ->
-                                block.get().put("mode", convertMode(service, section, mode), "mode", mode.range()));
+                copyMode(service, section, file, block.get());
             }
         }
     }
 
-    /** Returns a file mode in octal digits. Warns about a decimal number that looks like an octal mode. */
-    static Value convertMode(ComposeService service, String section, YamlNode mode) {
+    /** Copies a file mode as octal digits. Warns about a decimal number that looks like an octal mode. */
+    static void copyMode(ComposeService service, String section, Mapping source, BlockDraft target) {
+        YamlNode mode = source.get("mode").orElse(null);
+        if (mode == null) {
+            return;
+        }
         if (mode instanceof Scalar scalar
                 && scalar.kind() == ScalarKind.NUMBER
                 && scalar.text().matches("[1-7][0-7]{2,3}")) {
@@ -67,7 +67,7 @@ final class FileMountsConverter {
                             .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
                     mode.range());
         }
-        return toOctal(mode);
+        target.put("mode", toOctal(mode), "mode", mode.range());
     }
 
     /**

@@ -43,7 +43,7 @@ public final class PortsConverter {
         long count = 0;
         Mapping services = model.mapping("services");
         for (String name : services.entries().keySet()) {
-            for (YamlNode entry : portEntries(services.mapping(name))) {
+            for (YamlNode entry : services.mapping(name).items("ports")) {
                 count += PortRange.parse(entry).map(PortRange::count).orElse(0);
                 if (count > MAX_PORTS) {
                     diagnostics.error("Too many ports", "A stack may publish at most 100,000 ports.", entry.range());
@@ -54,14 +54,10 @@ public final class PortsConverter {
         return true;
     }
 
-    private static List<YamlNode> portEntries(Mapping service) {
-        return service.get("ports").map(YamlNode::items).orElse(List.of());
-    }
-
     static void convert(ComposeService service) {
         DeployDifferences differences = service.stack().reader().differences();
         Map<String, Port> ports = new LinkedHashMap<>();
-        for (YamlNode entry : portEntries(service.definition())) {
+        for (YamlNode entry : service.definition().items("ports")) {
             for (Port port : expand(service, entry)) {
                 Port existing = ports.get(port.key());
                 if (existing == null || !differences.isInLaterFile(existing.location(), port.location())) {

@@ -6,7 +6,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.SecurityOption;
 import io.skep.swarm.compose.yaml.YamlNode;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,7 +21,7 @@ final class SecurityConverter {
     private SecurityConverter() {}
 
     static void convert(ComposeService service) {
-        for (YamlNode item : service.definition().get(KEY).map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode item : service.definition().items(KEY)) {
             SourceRange location = item.range();
             SecurityOption option = SecurityOption.parse(YamlNode.text(item).orElse(""));
             boolean supported = switch (option.name()) {

@@ -9,7 +9,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.compose.ComposeMerger;
@@ -38,29 +37,26 @@ public final class StackConverter {
 
     private final StackModel stack;
     private final EvaluatedBlock stackBlock;
+    private final StackSpec spec;
     private final String directory;
 
     /** Creates a converter. {@code directory} is that of the first Compose file. */
-    public StackConverter(StackModel stack, EvaluatedBlock stackBlock, String directory) {
+    public StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackSpec spec, String directory) {
+        this.spec = spec;
         this.directory = directory;
         this.stack = stack;
         this.stackBlock = stackBlock;
     }
 
-    /**
-     * Returns the stack's resources.
-     *
-     * @param wait how long apply waits for a rollout that makes no progress; absent to use the default of the {@code
-     *     service} block
-     */
-    public List<Resource> convert(Value wait) {
+    /** Returns the stack's resources. */
+    public List<Resource> convert() {
         List<Resource> resources = new ArrayList<>();
         usedNetworks().forEach((key, entry) -> convertNetwork(key, entry).ifPresent(resources::add));
         convertContents("secrets", ContentKind.SECRET, resources);
         convertContents("configs", ContentKind.CONFIG, resources);
         stack.model().mapping("services").entries().forEach((name, entry) -> {
             if (entry.value() instanceof Mapping service) {
-                resources.addAll(convertService(name, service, entry.keyRange(), wait));
+                resources.addAll(convertService(name, service, entry.keyRange()));
             }
         });
         return resources;
@@ -89,8 +85,9 @@ public final class StackConverter {
         }
         BlockType block = NetworkType.block();
         BlockDraft draft = new BlockDraft(block.schema(), "networks." + key, entry.keyRange(), stack);
-        NetworkDefinitionConverter.fill("networks." + key, network, draft, stack);
-        return Optional.of(toResource(block, stack.address("network", key, network), draft.build(), entry.keyRange()));
+        NetworksConverter.fill("networks." + key, network, draft, stack);
+        return Optional.of(
+                toResource(block, stack.address(Kinds.NETWORK, key, network), draft.build(), entry.keyRange()));
     }
 
     private void convertContents(String section, ContentKind kind, List<Resource> resources) {
@@ -118,12 +115,12 @@ public final class StackConverter {
     }
 
     private static boolean usesSecret(Mapping user, String secret) {
-        return user.get("secrets").map(YamlNode::items).orElse(List.of()).stream()
+        return user.items("secrets").stream()
                 .map(item -> item instanceof Mapping reference ? reference.text("source") : YamlNode.text(item))
                 .anyMatch(Optional.of(secret)::equals);
     }
 
-    private List<Resource> convertService(String name, Mapping service, SourceRange location, Value wait) {
+    private List<Resource> convertService(String name, Mapping service, SourceRange location) {
         BlockType block = ServiceType.block();
         BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack);
         ComposeService composeService = new ComposeService(name, service, draft, stack);
@@ -131,24 +128,24 @@ public final class StackConverter {
                 name, isBuilt(service) ? service.without("build") : service, stack.unsupportedKeys());
         ContainerConverter.convert(composeService);
         EnvironmentConverter.convert(composeService);
-        LabelsConverter.convert(composeService);
+        ContainerConverter.convertLabels(composeService);
         DeployConverter.convert(composeService);
-        ResourcesConverter.convert(composeService);
+        DeployConverter.convertResources(composeService);
         SecurityConverter.convert(composeService);
-        HealthcheckConverter.convert(composeService);
-        LoggingConverter.convert(composeService);
+        ContainerConverter.convertHealthcheck(composeService);
+        ContainerConverter.convertLogging(composeService);
         PortsConverter.convert(composeService);
         VolumesConverter.convert(composeService);
-        TmpfsConverter.convert(composeService);
+        VolumesConverter.convertTmpfs(composeService);
         FileMountsConverter.convert(composeService);
-        NetworkAttachmentsConverter.convert(composeService);
+        NetworksConverter.convertAttachments(composeService);
         ServiceKeys.warnIfIgnoredByDocker(composeService);
-        if (!(wait instanceof Value.Nothing)) {
-            draft.put("wait", wait, "wait", stackBlock.range());
+        if (!(spec.progressTimeout() instanceof Value.Nothing)) {
+            draft.put("wait", spec.progressTimeout(), "wait", stackBlock.range());
         }
         Optional<Address> image = builtImage(name, service);
         image.ifPresent(address -> draft.put("image", ImageType.nameOf(address), "image", location));
-        Resource resource = toResource(block, stack.names().address("service", name), draft.build(), location);
+        Resource resource = toResource(block, stack.names().address(Kinds.SERVICE, name), draft.build(), location);
         TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
         image.ifPresent(dependencies::add);
         dependencies.addAll(DependsOnConverter.convert(composeService));
@@ -161,8 +158,7 @@ public final class StackConverter {
     }
 
     private boolean isBuilt(Mapping service) {
-        return Values.boolOf(stackBlock.body(), "build").orElse(false)
-                && service.get("build").isPresent();
+        return spec.build() && service.has("build");
     }
 
     /** Returns the image that skep builds for a service, or for another service with the same {@code image}. */
@@ -183,7 +179,7 @@ public final class StackConverter {
         dependencies.removeIf(dependency -> !dependency.is(Kinds.ARCHIVE));
         EvaluatedBlock evaluated = new EvaluatedBlock(
                 stack.names().address(ImageType.KIND, service.name()),
-                BuildConverter.convert(service, stackBlock.body(), directory.isEmpty() ? "." : directory),
+                BuildConverter.convert(service, spec, directory.isEmpty() ? "." : directory),
                 new TreeMap<>(),
                 dependencies,
                 service.location("build"),

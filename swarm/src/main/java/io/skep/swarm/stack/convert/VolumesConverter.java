@@ -1,13 +1,15 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.ShortVolume;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.Set;
  */
 final class VolumesConverter {
 
+    private static final String SHARED_MEMORY = "/dev/shm";
     private static final String RELABEL_UNSUPPORTED =
             "A swarm does not relabel files for SELinux. Label them on the nodes.";
     private static final String CONSISTENCY_UNSUPPORTED =
@@ -45,8 +48,7 @@ final class VolumesConverter {
     private VolumesConverter() {}
 
     static void convert(ComposeService service) {
-        for (YamlNode volume :
-                service.definition().get("volumes").map(YamlNode::items).orElse(List.of())) {
+        for (YamlNode volume : service.definition().items("volumes")) {
             if (volume instanceof Mapping mapping) {
                 convertMount(service, mapping);
             } else {
@@ -98,28 +100,23 @@ final class VolumesConverter {
                 .ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
         ComposeService.copyScalars(volume, mount, "read_only");
         service.stack().unsupportedKeys().report(service.path("volumes"), volume, UNSUPPORTED_KEYS);
-        ComposeService.nestedMapping(volume, "bind")
-                .ifPresent(settings -> convertBindOptions(service, settings, mount));
-        ComposeService.nestedMapping(volume, "volume")
+        volume.nested("bind").ifPresent(settings -> convertBindOptions(service, settings, mount));
+        volume.nested("volume")
                 .ifPresent(settings -> optionsBlock(mount, "volume", location).ifPresent(optionsDraft -> {
                     ComposeService.copyScalar(settings, "nocopy", "nocopy", optionsDraft, "no_copy");
                     ComposeService.copyScalars(settings, optionsDraft, "subpath");
-                    settings.get("labels")
-                            .ifPresent(labels -> optionsDraft.add(
-                                    "labels",
-                                    ComposeService.toMapValue(labels),
-                                    "labels",
-                                    settings.keyRange("labels")));
+                    if (settings.has("labels")) {
+                        optionsDraft.add(
+                                "labels",
+                                Values.textEntries(ComposeMerger.strings(settings, "labels")),
+                                "labels",
+                                settings.keyRange("labels"));
+                    }
                 }));
-        ComposeService.nestedMapping(volume, "tmpfs")
+        volume.nested("tmpfs")
                 .ifPresent(settings -> optionsBlock(mount, "tmpfs", location).ifPresent(optionsDraft -> {
                     ComposeService.copyScalars(settings, optionsDraft, "size");
-                    settings.get("mode")
-                            .ifPresent(mode -> optionsDraft.put(
-                                    "mode",
-                                    FileMountsConverter.convertMode(service, "volumes.tmpfs", mode),
-                                    "mode",
-                                    mode.range()));
+                    FileMountsConverter.copyMode(service, "volumes.tmpfs", settings, optionsDraft);
                 }));
     }
 
@@ -141,7 +138,7 @@ final class VolumesConverter {
     }
 
     /** Starts a {@code mount} block for a key of the service. */
-    static Optional<BlockDraft> addMount(
+    private static Optional<BlockDraft> addMount(
             ComposeService service, String key, String type, String target, SourceRange location) {
         if (target.isEmpty()) {
             service.reportError(key, "A mount needs a target, the path in the container.", location);
@@ -191,22 +188,60 @@ final class VolumesConverter {
             StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange location) {
         boolean external = StackNames.isExternal(declared);
         String name = external
-                ? StackNames.externalAddress("volume", key, declared).name()
+                ? StackNames.externalAddress(Kinds.VOLUME, key, declared).name()
                 : declared.text("name").orElse(stack.names().name(key));
         mount.put("source", Values.text(name), "source", location);
         if (external) {
             return;
         }
         optionsBlock(mount, "volume", location).ifPresent(volume -> {
-            volume.put("labels", stack.names().labels(declared.get("labels")), "labels", declared.range());
+            volume.put("labels", stack.names().labels(declared), "labels", declared.range());
             ComposeService.copyScalars(declared, volume, "driver");
-            declared.get("driver_opts").ifPresent(options -> {
-                volume.put(
-                        "options", ComposeService.toMapValue(options), "driver_opts", declared.keyRange("driver_opts"));
-                if (declared.text("driver").isEmpty()) {
-                    volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
-                }
-            });
+            ComposeService.copyMap(declared, "driver_opts", "driver_opts", volume, "options");
+            if (declared.has("driver_opts") && declared.text("driver").isEmpty()) {
+                volume.put("driver", Values.text("local"), "driver", declared.keyRange("driver_opts"));
+            }
         });
+    }
+
+    /**
+     * Converts {@code tmpfs}, and {@code shm_size}, which a swarm can set in no other way, to tmpfs mounts.
+     * Must be called after the other mounts are converted, because one of them may be {@code
+     * /dev/shm}.
+     */
+    static void convertTmpfs(ComposeService service) {
+        service.definition().items("tmpfs").forEach(item -> convertTmpfsEntry(service, item));
+        Optional<String> size = service.definition().text("shm_size");
+        if (size.isPresent() && !service.draft().hasBlockWith("mount", "target", Values.text(SHARED_MEMORY))) {
+            SourceRange location = service.location("shm_size");
+            addMount(service, "shm_size", "tmpfs", SHARED_MEMORY, location)
+                    .ifPresent(mount -> putTmpfsOption(mount, "size", Values.text(size.get()), location));
+        }
+    }
+
+    private static void convertTmpfsEntry(ComposeService service, YamlNode item) {
+        SourceRange location = item.range();
+        String text = YamlNode.text(item).orElse("");
+        int colon = text.indexOf(':');
+        String target = colon < 0 ? text : text.substring(0, colon);
+        Optional<BlockDraft> mount = addMount(service, "tmpfs", "tmpfs", target, location);
+        for (String option :
+                colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
+            if (option.startsWith("size=")) {
+                mount.ifPresent(draft -> putTmpfsOption(draft, "size", Values.text(option.substring(5)), location));
+            } else if (option.startsWith("mode=")) {
+                Value mode = FileMountsConverter.toOctal(YamlNode.stringScalar(option.substring(5), location));
+                mount.ifPresent(draft -> putTmpfsOption(draft, "mode", mode, location));
+            } else {
+                service.reportUnsupported(
+                        "tmpfs",
+                        "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".",
+                        location);
+            }
+        }
+    }
+
+    private static void putTmpfsOption(BlockDraft mount, String option, Value value, SourceRange location) {
+        mount.block("tmpfs", "tmpfs", location).ifPresent(tmpfs -> tmpfs.put(option, value, option, location));
     }
 }

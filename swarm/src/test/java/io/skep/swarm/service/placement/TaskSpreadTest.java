@@ -2,7 +2,10 @@ package io.skep.swarm.service.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +90,10 @@ class TaskSpreadTest {
     private TaskSpread spread(String template) {
         ObjectNode service =
                 (ObjectNode) EngineJson.parse("{\"ID\":\"s\",\"Spec\":{\"TaskTemplate\":" + template + "}}");
-        return TaskSpread.of(service, nodes, tasks);
+        return TaskSpread.of(
+                new SwarmService(service),
+                nodes.stream().map(NodeView::new).toList(),
+                tasks.stream().map(SwarmTask::new).toList());
     }
 
     /** Adds a node with 999 bytes of memory and two CPUs, and tasks on it that each reserve 100 bytes. */

@@ -25,8 +25,8 @@ class DnsProbeTest {
 
     @Test
     void queries_with_one_read_only_command_in_the_task_network_namespace() {
-        assertThat(DnsQuery.command(4711, "web.shop").mutates()).isFalse();
-        assertThat(DnsQuery.command(4711, "web.shop"))
+        assertThat(DnsProbe.command(4711, "web.shop").mutates()).isFalse();
+        assertThat(DnsProbe.command(4711, "web.shop"))
                 .hasToString(
                         "timeout 3 nsenter --net=/proc/4711/ns/net bash -c 'exec 3<>/dev/udp/127.0.0.11/53 && printf '\\''"
                                 + "\\x12\\x67\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00\\x03web\\x04shop\\x00\\x00\\x01\\x00\\x01"
@@ -36,10 +36,10 @@ class DnsProbeTest {
 
     @Test
     void parses_a_reply() {
-        assertThat(DnsQuery.parseReply(ONE_ADDRESS)).contains(new DnsQuery.DnsReply(0, 1));
-        assertThat(DnsQuery.parseReply(UNKNOWN)).contains(new DnsQuery.DnsReply(3, 0));
-        assertThat(DnsQuery.parseReply("")).isEmpty();
-        assertThat(DnsQuery.parseReply(" 12 67 81")).isEmpty();
+        assertThat(DnsProbe.parseReply(ONE_ADDRESS)).contains(new DnsProbe.DnsReply(0, 1));
+        assertThat(DnsProbe.parseReply(UNKNOWN)).contains(new DnsProbe.DnsReply(3, 0));
+        assertThat(DnsProbe.parseReply("")).isEmpty();
+        assertThat(DnsProbe.parseReply(" 12 67 81")).isEmpty();
     }
 
     @Test
@@ -88,7 +88,7 @@ class DnsProbeTest {
         fleet.context.run(new NetworkType()
                 .createSteps(
                         new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
-        result.ifPresent(output -> fleet.engine("a").answers(DnsQuery.command(4711, "web"), output));
+        result.ifPresent(output -> fleet.engine("a").answers(DnsProbe.command(4711, "web"), output));
         fleet.context.run(create(List.of("n")));
         return fleet.context.lines();
     }

@@ -10,11 +10,11 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceDocument;
-import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ class JobTest {
     }
 
     private static RolloutSnapshot snapshot(String state) {
-        TaskSnapshot task = new TaskSnapshot("t1", "1", "n1", state, "complete", "", 0);
+        SwarmTask task = RolloutMonitorTest.task("t1", 1, state, "complete", "");
         return new RolloutSnapshot(1, List.of(task), 0, "", "", Map.of("n1", "a"));
     }
 

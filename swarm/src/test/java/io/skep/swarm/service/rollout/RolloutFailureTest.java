@@ -2,6 +2,7 @@ package io.skep.swarm.service.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.swarm.document.SwarmTask;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,6 @@ class RolloutFailureTest {
         task.putObject("Status").put("State", state).put("Err", "the error");
         task.putObject("Spec").putObject("RestartPolicy").put("Condition", restart);
 
-        assertThat(RolloutFailure.taskError(task)).isEqualTo(Optional.ofNullable(error));
+        assertThat(RolloutFailure.taskError(new SwarmTask(task))).isEqualTo(Optional.ofNullable(error));
     }
 }

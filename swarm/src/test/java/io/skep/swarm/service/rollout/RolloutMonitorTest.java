@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.service.spec.TaskSnapshot;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.EngineJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class RolloutMonitorTest {
 
@@ -215,23 +217,33 @@ class RolloutMonitorTest {
                 "web", Entries.NONE.with("wait", Values.text("1m")), ignoredTaskIds, START, messages::add);
     }
 
-    private static RolloutSnapshot snapshot(long desired, TaskSnapshot... tasks) {
+    private static RolloutSnapshot snapshot(long desired, SwarmTask... tasks) {
         return new RolloutSnapshot(desired, List.of(tasks), 0, "", "", Map.of("n1", "charlie"));
     }
 
-    private static RolloutSnapshot updateSnapshot(String state, TaskSnapshot... tasks) {
+    private static RolloutSnapshot updateSnapshot(String state, SwarmTask... tasks) {
         return new RolloutSnapshot(1, List.of(tasks), 0, state, "said so", Map.of("n1", "charlie"));
     }
 
-    private static TaskSnapshot runningTask(String id, int slot) {
+    private static SwarmTask runningTask(String id, int slot) {
         return task(id, slot, "running", "");
     }
 
-    private static TaskSnapshot failedTask(String id, int slot, String error) {
-        return new TaskSnapshot(id, Integer.toString(slot), "n1", "failed", "shutdown", error, 0);
+    private static SwarmTask failedTask(String id, int slot, String error) {
+        return task(id, slot, "failed", "shutdown", error);
     }
 
-    private static TaskSnapshot task(String id, int slot, String state, String error) {
-        return new TaskSnapshot(id, Integer.toString(slot), "n1", state, "running", error, 0);
+    private static SwarmTask task(String id, int slot, String state, String error) {
+        return task(id, slot, state, "running", error);
+    }
+
+    static SwarmTask task(String id, int slot, String state, String desired, String error) {
+        ObjectNode task = EngineJson.object()
+                .put("ID", id)
+                .put("Slot", slot)
+                .put("NodeID", "n1")
+                .put("DesiredState", desired);
+        task.putObject("Status").put("State", state).put("Err", error);
+        return new SwarmTask(task);
     }
 }

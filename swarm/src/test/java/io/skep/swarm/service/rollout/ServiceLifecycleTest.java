@@ -284,6 +284,18 @@ class ServiceLifecycleTest {
     }
 
     @Test
+    void blames_the_engine_for_a_host_port_whose_target_another_port_has() throws Exception {
+        Fleet fleet = fleet();
+        Value other = port("host").with("published", Values.number(8081));
+        fleet.engine("a").answers(ConnectivityCheck.tcpProbeCommand("10.0.0.10", 8081), new CommandResult(0, "", ""));
+        fleet.context.run(create(spec(1).with("port", new Items(List.of(port("host"), other)))));
+        assertThat(fleet.context.lines())
+                .filteredOn(line -> line.startsWith("warning"))
+                .containsExactly("warning: service web converged, but port 8080 does not respond on a."
+                        + " Docker Engine publishes only one host-mode port for the target 80");
+    }
+
+    @Test
     void warns_about_a_virtual_ip_without_ip_vs() throws Exception {
         Fleet fleet = fleet();
         fleet.context.run(new NetworkType()

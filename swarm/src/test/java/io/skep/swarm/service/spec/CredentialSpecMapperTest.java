@@ -48,8 +48,8 @@ class CredentialSpecMapperTest {
     void a_service_depends_on_its_credential_spec_config() {
         Entries credentials = Entries.NONE.with("config", Values.text("gmsa"));
 
-        assertThat(FileMapper.dependencies(
-                        MINIMAL_SPEC.with("privileges", Entries.NONE.with("credential_spec", credentials))))
+        assertThat(ServiceSpec.of(MINIMAL_SPEC.with("privileges", Entries.NONE.with("credential_spec", credentials)))
+                        .contents())
                 .containsExactly(Address.of("config", "gmsa"));
     }
 

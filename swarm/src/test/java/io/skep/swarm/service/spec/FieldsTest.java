@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -20,6 +22,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -179,5 +182,28 @@ class FieldsTest {
             }
         }
         return spec;
+    }
+
+    @Test
+    void derives_which_fields_leave_tasks_alone_or_only_move_them() {
+        List<String> names = Stream.concat(
+                        ServiceSchema.SCHEMA.attributes().stream().map(Attribute::name),
+                        ServiceSchema.SCHEMA.blocks().stream().map(Nested::name))
+                .toList();
+
+        assertThat(names)
+                .filteredOn(ServiceSchema::leavesTasksAlone)
+                .containsExactlyInAnyOrder(
+                        "replicas",
+                        "max_concurrent",
+                        "labels",
+                        "update",
+                        "rollback",
+                        "wait",
+                        "resolve_image",
+                        "registry_auth");
+        assertThat(names)
+                .filteredOn(ServiceSchema::isPlacement)
+                .containsExactlyInAnyOrder("constraints", "spread", "max_per_node", "platforms");
     }
 }

@@ -78,7 +78,7 @@ class NetworkMapperTest {
 
     @Test
     void both_the_attribute_and_the_block_create_dependencies() {
-        assertThat(NetworkMapper.dependencies(SPEC))
+        assertThat(ServiceSpec.of(SPEC).networks())
                 .containsExactlyInAnyOrder(Address.of("network", "back"), Address.of("network", "front"));
     }
 

@@ -1,21 +1,31 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.ComposeMerger;
+import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/** Converts a network of a Compose file to a {@code network} block. */
-final class NetworkDefinitionConverter {
+/** Converts the networks of a Compose file to {@code network} blocks, and attaches services to them. */
+final class NetworksConverter {
+
+    /** The engine refuses to start a container that has an alias on one of these networks. */
+    private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private static final String ENCRYPTED = "encrypted";
     private static final String MTU = "com.docker.network.driver.mtu";
     private static final Map<String, String> UNSUPPORTED_POOL_KEYS =
             Map.of("aux_addresses", "A swarm does not reserve auxiliary addresses. Exclude them with ip_range.");
 
-    private NetworkDefinitionConverter() {}
+    private NetworksConverter() {}
 
     static void fill(String path, Mapping network, BlockDraft draft, StackModel stack) {
         network.text("driver").filter(driver -> !driver.equals("default")).ifPresent(driver -> {
@@ -37,18 +47,17 @@ final class NetworkDefinitionConverter {
                     .report(path + ".enable_ipv4", "Swarm networks always have IPv4 addresses.", location);
         }
         convertOptions(network, draft);
-        draft.put("labels", stack.names().labels(network.get("labels")), "labels", network.range());
-        ComposeService.nestedMapping(network, "ipam")
-                .ifPresent(ipam -> convertIpam(path, ipam, draft, stack.unsupportedKeys()));
+        draft.put("labels", stack.names().labels(network), "labels", network.range());
+        network.nested("ipam").ifPresent(ipam -> convertIpam(path, ipam, draft, stack.unsupportedKeys()));
     }
 
     /**
      * Converts {@code driver_opts}. Options for which the block has a dedicated attribute are moved to that attribute.
      */
     private static void convertOptions(Mapping network, BlockDraft draft) {
-        network.get("driver_opts").ifPresent(value -> {
+        if (network.has("driver_opts")) {
             SourceRange location = network.keyRange("driver_opts");
-            Map<String, String> options = ComposeService.toStringMap(value);
+            Map<String, String> options = ComposeMerger.strings(network, "driver_opts");
             String encrypted = options.remove(ENCRYPTED);
             if (encrypted != null && !encrypted.equals("false")) {
                 draft.put(ENCRYPTED, Values.bool(true), "driver_opts", location);
@@ -57,17 +66,15 @@ final class NetworkDefinitionConverter {
                 draft.put("mtu", Values.text(String.valueOf(options.remove(MTU))), "driver_opts", location);
             }
             draft.put("options", Values.textEntries(options), "driver_opts", location);
-        });
+        }
     }
 
     private static void convertIpam(String path, Mapping ipam, BlockDraft draft, UnsupportedKeys unsupportedKeys) {
         ipam.text("driver")
                 .filter(driver -> !driver.equals("default"))
                 .ifPresent(_ -> ComposeService.copyScalar(ipam, "driver", "ipam.driver", draft, "ipam_driver"));
-        ipam.get("options")
-                .ifPresent(options -> draft.put(
-                        "ipam_options", ComposeService.toMapValue(options), "ipam.options", ipam.keyRange("options")));
-        List<YamlNode> pools = ipam.get("config").map(YamlNode::items).orElse(List.of());
+        ComposeService.copyMap(ipam, "options", "ipam.options", draft, "ipam_options");
+        List<YamlNode> pools = ipam.items("config");
         for (int index = 0; index < pools.size(); index++) {
             if (pools.get(index) instanceof Mapping pool) {
                 unsupportedKeys.report(path + ".ipam.config", pool, UNSUPPORTED_POOL_KEYS);
@@ -83,5 +90,50 @@ final class NetworkDefinitionConverter {
 
     private static void convertPool(Mapping pool, BlockDraft draft) {
         ComposeService.copyScalars(pool, draft, "subnet", "gateway", "ip_range");
+    }
+
+    /**
+     * Converts the networks of a service and adds its short name as an alias on each. A service that lists no networks
+     * joins {@code default}.
+     */
+    static void convertAttachments(ComposeService service) {
+        ComposeMerger.networks(service.definition()).forEach((key, entry) -> {
+            Optional<Mapping> declared = service.stack().findDefinition("networks", key);
+            if (declared.isEmpty() && !key.equals(ComposeMerger.DEFAULT_NETWORK)) {
+                service.reportError(
+                        "networks", "\"" + key + "\" is not defined in the top-level networks.", entry.keyRange());
+                return;
+            }
+            Mapping network = declared.orElse(new Mapping(Map.of(), entry.keyRange()));
+            Mapping settings =
+                    entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.keyRange());
+            attach(service, key, service.stack().address(Kinds.NETWORK, key, network), settings, entry.keyRange());
+        });
+    }
+
+    private static void attach(
+            ComposeService service, String key, Address address, Mapping settings, SourceRange location) {
+        List<String> aliases =
+                new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(service.name()));
+        aliases.addAll(settings.texts("aliases"));
+        service.draft().block("network", "networks", location).ifPresent(network -> {
+            network.put("source", Values.text(StackNames.reference(address)), "source", location)
+                    .put(
+                            "aliases",
+                            Values.texts(aliases.stream().distinct().sorted().toList()),
+                            "aliases",
+                            location);
+            ComposeService.copyMap(settings, "driver_opts", "driver_opts", network, "options");
+        });
+        settings.entries().forEach((name, entry) -> {
+            if (!List.of("aliases", "driver_opts").contains(name)
+                    && !name.startsWith("x-")
+                    && !YamlNode.isNull(entry.value())) {
+                service.reportUnsupported(
+                        "networks." + key + "." + name,
+                        "The swarm assigns this setting for each task.",
+                        entry.keyRange());
+            }
+        });
     }
 }

@@ -3,26 +3,30 @@ package io.skep.swarm.network;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The schema of the {@code config_network} block. Only {@code hosts} can be updated in place. Every other attribute
+ * The spec of the {@code config_network} block. Only {@code hosts} can be updated in place. Every other attribute
  * forces replacement.
  */
-final class ConfigNetworkSchema {
+record ConfigNetworkSpec(@Named("hosts") List<String> hostReferences, Optional<String> name) {
 
     static final String HOSTS = "hosts";
-    static final String NAME = "name";
 
     private static final Type TEXT = new Type.Text();
     private static final Type OPTIONS = new Type.MapOf(TEXT, true);
     private static final Attribute AUX_ADDRESSES = optional(
-                    AddressPools.AUX_ADDRESSES,
+                    AddressPool.AUX_ADDRESSES,
                     new Type.MapOf(TEXT, false),
                     "Reserved addresses by name, such as { router = \"10.7.0.2\" }.")
             .replacing();
@@ -33,15 +37,14 @@ final class ConfigNetworkSchema {
                             new Type.ListOf(new Type.Reference(Kinds.HOST), false),
                             "The hosts on which to create this network. Default: every node."),
                     optional(
-                                    NAME,
+                                    "name",
                                     TEXT,
                                     "The network's name on the engines, so that several blocks can configure it differently. Default: the block's label.")
                             .replacing(),
                     optional("subnet", TEXT, "The subnet on these hosts, such as 10.7.0.0/24.")
                             .replacing(),
-                    optional("gateway", TEXT, NetworkSchema.GATEWAY_DESCRIPTION).replacing(),
-                    optional("ip_range", TEXT, NetworkSchema.IP_RANGE_DESCRIPTION)
-                            .replacing(),
+                    optional("gateway", TEXT, NetworkSpec.GATEWAY_DESCRIPTION).replacing(),
+                    optional("ip_range", TEXT, NetworkSpec.IP_RANGE_DESCRIPTION).replacing(),
                     AUX_ADDRESSES,
                     optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
@@ -56,7 +59,21 @@ final class ConfigNetworkSchema {
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
-            .withBlock(AddressPools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUX_ADDRESSES)));
+            .withBlock(AddressPool.BLOCK, false, true, NetworkSpec.POOL.withAttributes(List.of(AUX_ADDRESSES)));
 
-    private ConfigNetworkSchema() {}
+    private static final SpecReader<ConfigNetworkSpec> READER = SpecReader.of(ConfigNetworkSpec.class, SCHEMA);
+
+    static ConfigNetworkSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    String dockerName(Address address) {
+        return name.orElseGet(() -> ObjectNames.dockerName(address));
+    }
+
+    List<Address> hosts() {
+        return hostReferences.stream()
+                .map(text -> ObjectNames.resolveReference(Kinds.HOST, text))
+                .toList();
+    }
 }

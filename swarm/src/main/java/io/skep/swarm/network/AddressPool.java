@@ -1,0 +1,99 @@
+package io.skep.swarm.network;
+
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObservedValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An address pool of a network. A spec holds a single pool as top-level attributes, and several as {@code pool} blocks.
+ *
+ * @param auxAddresses reserved addresses by name. Engines store them, but swarms do not.
+ */
+record AddressPool(
+        Optional<String> subnet,
+        Optional<String> gateway,
+        Optional<String> ipRange,
+        Map<String, String> auxAddresses,
+        @Named("subnet") Value rawSubnet) {
+    static final String BLOCK = "pool";
+    static final String AUX_ADDRESSES = "aux_addresses";
+
+    private static final List<String> KEYS = List.of("subnet", "gateway", "ip_range", AUX_ADDRESSES);
+    private static final SpecReader<AddressPool> READER = SpecReader.of(AddressPool.class);
+
+    /** Returns all pools of a spec, in either notation. The list is empty if the swarm allocates the subnet. */
+    static List<AddressPool> of(Entries spec) {
+        List<Entries> blocks = NetworkSpec.of(spec).poolBlocks();
+        if (!blocks.isEmpty()) {
+            return blocks.stream().map(READER::read).toList();
+        }
+        return KEYS.stream().allMatch(key -> spec.get(key) instanceof Value.Nothing)
+                ? List.of()
+                : List.of(READER.read(spec));
+    }
+
+    /** Returns the subnets of the pools, skipping those that are unknown or invalid. */
+    static List<Cidr> subnets(List<AddressPool> pools) {
+        return pools.stream().flatMap(pool -> pool.cidr().stream()).toList();
+    }
+
+    Optional<Cidr> cidr() {
+        return subnet.flatMap(Cidr::parse);
+    }
+
+    /** Returns the body with a single {@code pool} block rewritten as the equivalent top-level attributes. */
+    static Entries normalize(Entries body) {
+        NetworkSpec spec = NetworkSpec.of(body);
+        Entries normalized = body;
+        if (spec.poolBlocks().size() == 1 && spec.subnet().isEmpty()) {
+            for (String key : KEYS) {
+                normalized = normalized.with(key, spec.poolBlocks().getFirst().get(key));
+            }
+        }
+        return spec.poolBlocks().size() < 2 ? normalized.with(BLOCK, Value.NOTHING) : normalized;
+    }
+
+    /** Writes the IPAM settings of a spec into a request that creates a network. */
+    static void writeIpam(Entries spec, ObjectNode request) {
+        ObjectNode ipam = request.putObject("IPAM")
+                .put("Driver", NetworkSpec.of(spec).ipamDriver().orElse("default"));
+        new DocumentWriter(spec, ipam).map("ipam_options", "Options");
+        for (AddressPool pool : of(spec)) {
+            ObjectNode document = ipam.withArray("Config").addObject();
+            pool.subnet.ifPresent(text -> document.put("Subnet", text));
+            pool.gateway.ifPresent(text -> document.put("Gateway", text));
+            pool.ipRange.ifPresent(text -> document.put("IPRange", text));
+            DocumentWriter.putMap(document, "AuxiliaryAddresses", pool.auxAddresses);
+        }
+    }
+
+    /** Returns the observed IPAM settings of a network: a single pool as attributes, several as blocks. */
+    static ObservedValues readIpam(JsonNode network) {
+        JsonNode ipam = network.path("IPAM");
+        ObservedValues observed =
+                new ObservedValues().text("ipam_driver", ipam.path("Driver")).map("ipam_options", ipam.path("Options"));
+        List<Entries> pools = new ArrayList<>();
+        for (JsonNode document : ipam.path("Config")) {
+            ObservedValues pool = new ObservedValues()
+                    .text("subnet", document.path("Subnet"))
+                    .text("gateway", document.path("Gateway"))
+                    .text("ip_range", document.path("IPRange"));
+            JsonNode auxiliary = document.path("AuxiliaryAddresses");
+            pools.add((auxiliary.isEmpty() ? pool : pool.map(AUX_ADDRESSES, auxiliary)).entries());
+        }
+        if (pools.size() == 1) {
+            KEYS.forEach(key -> observed.put(key, pools.getFirst().get(key)));
+        }
+        return pools.size() > 1 ? observed.blocks(BLOCK, pools) : observed;
+    }
+}

@@ -1,0 +1,112 @@
+package io.skep.swarm.network;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.SwarmObject;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** A network, as an engine reports it. */
+public record SwarmNetwork(JsonNode json) implements SwarmObject {
+    static final String ID = "network_id";
+
+    private static final ApiPath ALL = ApiPath.to("/networks");
+
+    /** Returns the swarm's networks and the engine's local ones. */
+    public static List<SwarmNetwork> list(EngineReader engine) throws RemoteException, InterruptedException {
+        return engine.list(ALL).stream().map(SwarmNetwork::new).toList();
+    }
+
+    /** Returns the swarm-scoped networks that match an Engine API filter. */
+    static List<SwarmNetwork> matching(EngineReader manager, String filter, String value)
+            throws RemoteException, InterruptedException {
+        return manager.list(ALL.withFilters(Map.of(filter, List.of(value)))).stream()
+                .map(SwarmNetwork::new)
+                .filter(SwarmNetwork::isSwarmScoped)
+                .toList();
+    }
+
+    /** Returns the swarm-scoped network with exactly this name. */
+    static Optional<SwarmNetwork> named(EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
+        return matching(manager, "name", name).stream()
+                .filter(network -> network.name().equals(name))
+                .findFirst();
+    }
+
+    /** Returns the engine's local network with exactly this name. */
+    static Optional<SwarmNetwork> local(EngineReader engine, String name) throws RemoteException, InterruptedException {
+        return engine.find(ApiPath.to("/networks", name).with("scope", "local"))
+                .map(SwarmNetwork::new)
+                .filter(network -> network.name().equals(name));
+    }
+
+    static Optional<SwarmNetwork> find(EngineReader engine, String id) throws RemoteException, InterruptedException {
+        return engine.find(ApiPath.to("/networks", id)).map(SwarmNetwork::new);
+    }
+
+    static Optional<SwarmNetwork> ingress(EngineReader manager) throws RemoteException, InterruptedException {
+        return list(manager).stream()
+                .filter(network -> network.isSwarmScoped() && network.isIngress())
+                .findFirst();
+    }
+
+    @Override
+    public String id() {
+        return json.path("Id").asString("");
+    }
+
+    @Override
+    public String name() {
+        return json.path("Name").asString("");
+    }
+
+    @Override
+    public JsonNode labels() {
+        return json.path("Labels");
+    }
+
+    @Override
+    public Entries outputs() {
+        return ObjectOutputs.toStored(ID, id(), name());
+    }
+
+    /** A network that cannot have ownership labels is flagged as imported, so that the state records its ownership. */
+    Entries managedOutputs() {
+        return cannotBeLabeled() ? outputs().with(OwnerLabels.IMPORTED, Values.bool(true)) : outputs();
+    }
+
+    ApiPath apiPath() {
+        return ApiPath.to("/networks", id());
+    }
+
+    public boolean isSwarmScoped() {
+        return json.path("Scope").asString("").equals("swarm");
+    }
+
+    public boolean isIngress() {
+        return json.path("Ingress").asBoolean(false);
+    }
+
+    /** Returns whether the swarm has allocated the network's addresses. It gets its driver then. */
+    boolean isAllocated() {
+        return !json.path("Driver").asString("").isEmpty();
+    }
+
+    /** Returns the name of the config-only network that holds the settings, or an empty string if there is none. */
+    String configFrom() {
+        return json.at("/ConfigFrom/Network").asString("");
+    }
+
+    /** The engine allows no labels on a network with {@code config_from}. */
+    boolean cannotBeLabeled() {
+        return !configFrom().isEmpty() && OwnerLabels.hasNoOwner(labels());
+    }
+}

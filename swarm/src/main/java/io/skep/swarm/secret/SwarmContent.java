@@ -1,0 +1,112 @@
+package io.skep.swarm.secret;
+
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.SwarmObject;
+import io.skep.swarm.engineapi.EngineReader;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** A secret or config, as a manager reports it. */
+public record SwarmContent(JsonNode json) implements SwarmObject {
+
+    /** Lists all secrets or all configs, whoever created them. */
+    public static List<SwarmContent> list(EngineReader manager, ContentKind kind)
+            throws RemoteException, InterruptedException {
+        return manager.list(kind.listPath()).stream().map(SwarmContent::new).toList();
+    }
+
+    static Optional<SwarmContent> named(EngineReader manager, ContentKind kind, String name)
+            throws RemoteException, InterruptedException {
+        return list(manager, kind).stream()
+                .filter(content -> content.name().equals(name))
+                .findFirst();
+    }
+
+    @Override
+    public String id() {
+        return json.path("ID").asString("");
+    }
+
+    @Override
+    public String name() {
+        return json.at("/Spec/Name").asString("");
+    }
+
+    @Override
+    public JsonNode labels() {
+        return json.at("/Spec/Labels");
+    }
+
+    @Override
+    public Entries outputs() {
+        return ObjectOutputs.toStored(ContentKind.ID, id(), name());
+    }
+
+    /**
+     * Describes the object as a block. The engine never returns a secret's data, so a secret is marked {@code unknown}.
+     *
+     * @param blockName the block's name, which may differ from the object's because names in a swarm may contain dots
+     */
+    public AdoptedResource toResource(ContentKind kind, String blockName) {
+        ObservedValues values = new ObservedValues()
+                .text("template", json.at("/Spec/Templating/Name"))
+                .put("labels", OwnerLabels.userLabels(labels()));
+        JsonNode driver = json.at("/Spec/Driver");
+        Entries spec;
+        if (driver.has("Name")) {
+            spec = values.block(
+                            "driver",
+                            new ObservedValues()
+                                    .text("name", driver.path("Name"))
+                                    .map("options", driver.path("Options")))
+                    .entries();
+        } else {
+            spec = data().isEmpty()
+                    ? values.entries().with(ContentSpec.UNKNOWN, Values.bool(true))
+                    : withData(values.entries());
+        }
+        Schema schema = ContentSpec.schema(kind);
+        Entries body = new NonDefaultValues(Map.of()).filter(schema, spec);
+        return new AdoptedResource(Address.of(kind.keyword(), blockName), schema, body, name(), List.of());
+    }
+
+    /** Returns the values with the object's content, if the engine returns content and it differs from theirs. */
+    Entries withActualContent(Entries values) {
+        ContentSpec spec = ContentSpec.of(values);
+        Optional<String> configured = spec.value()
+                .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
+                .or(() -> spec.base64().map(String::strip));
+        return data().isEmpty() || configured.equals(Optional.of(data())) ? values : withData(values);
+    }
+
+    private String data() {
+        return json.at("/Spec/Data").asString("");
+    }
+
+    /** Sets {@code value} if the data is plain text, and {@code base64} otherwise. */
+    private Entries withData(Entries values) {
+        byte[] bytes = Base64.getDecoder().decode(data());
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        boolean isPlainText = Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))
+                && text.chars().allMatch(character -> character >= ' ' || character == '\n' || character == '\t')
+                && Normalizer.isNormalized(text, Normalizer.Form.NFC);
+        return values.with("value", isPlainText ? Values.text(text) : Value.NOTHING)
+                .with("base64", isPlainText ? Value.NOTHING : Values.text(data()));
+    }
+}

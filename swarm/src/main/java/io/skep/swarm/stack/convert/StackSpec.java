@@ -1,0 +1,16 @@
+package io.skep.swarm.stack.convert;
+
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import java.util.List;
+
+/** The attributes of a {@code stack} block. Those of type {@link Value} are passed on, or may be unknown or sensitive. */
+public record StackSpec(
+        Value compose,
+        Value environment,
+        List<String> profiles,
+        boolean strict,
+        boolean build,
+        Value buildHost,
+        Value buildPreload,
+        @Named("wait") Value progressTimeout) {}
