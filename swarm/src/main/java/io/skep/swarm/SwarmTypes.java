@@ -7,21 +7,20 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.BuilderSetup;
 import io.skep.swarm.build.BuildsBeforeDisruptions;
 import io.skep.swarm.build.ImageBlock;
 import io.skep.swarm.build.ImagePlacement;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.build.NodeImagesType;
-import io.skep.swarm.cluster.DefaultLogging;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.legacy.LegacyType;
-import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
@@ -156,21 +155,19 @@ public final class SwarmTypes {
         completed.computeIfPresent(Cluster.ADDRESS, (_, swarm) -> {
             TreeSet<Address> dependencies = new TreeSet<>(swarm.dependencies());
             nodes.stream()
-                    .filter(node -> Values.textOf(node.spec(), "role")
-                            .filter("manager"::equals)
-                            .isPresent())
+                    .filter(node -> NodeSpec.of(node.spec()).isManager())
                     .forEach(node -> dependencies.add(node.address().engine()));
             return new Resource(swarm.address(), swarm.spec(), dependencies, swarm.location());
         });
         // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.
         boolean autolockConfigured = Optional.ofNullable(completed.get(Cluster.ADDRESS))
-                .flatMap(swarm -> Values.boolOf(swarm.spec(), Autolock.SETTING))
+                .flatMap(swarm -> SwarmSpec.of(swarm.spec()).autolock())
                 .isPresent();
         if (autolockConfigured) {
             nodes.forEach(node -> completed.put(node.address(), NodeType.requireUnlocked(node)));
         }
         ConfigNetworks.applyDefaults(completed);
-        DefaultLogging.applyTo(completed);
+        SwarmBlock.applyDefaultLogging(completed);
         ImagePlacement.applyTo(completed);
         return completed;
     }

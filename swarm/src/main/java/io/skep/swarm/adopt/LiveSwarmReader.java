@@ -15,12 +15,14 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.legacy.LegacyImporter;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.network.NetworkImporter;
 import io.skep.swarm.network.SwarmNetwork;
-import io.skep.swarm.node.NodeImporter;
+import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.SwarmContent;
 import io.skep.swarm.service.ServiceImporter;
@@ -34,7 +36,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Discovers a running swarm for adoption: queries each host for its membership, then one manager for the swarm's
@@ -110,11 +111,14 @@ public final class LiveSwarmReader {
                         + ". Specify a host on which `docker node ls` succeeds"));
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
-        for (ObjectNode node : NodeImporter.list(engine)) {
-            Optional<Address> host = Optional.ofNullable(hostsByNodeId.get(NodeImporter.id(node)));
-            host.ifPresent(address -> nodes.put(address, NodeImporter.toResource(node, address)));
+        for (NodeView node : engine.nodes()) {
+            Optional<Address> host = Optional.ofNullable(hostsByNodeId.get(node.id()));
+            host.ifPresent(address -> nodes.put(address, NodeDocument.toResource(node, address)));
             members.add(new SwarmMember(
-                    NodeImporter.hostname(node), NodeImporter.address(node), NodeImporter.id(node), host));
+                    node.hostname(),
+                    NodeOutputs.of(NodeDocument.outputs(node)).address().orElse(""),
+                    node.id(),
+                    host));
         }
         List<AdoptedResource> objects = readObjects(engine);
         skipClusterVolumes(engine);

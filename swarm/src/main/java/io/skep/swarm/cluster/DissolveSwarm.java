@@ -7,14 +7,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.LeaveCheck;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.SwarmOutputs;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,12 +42,11 @@ public record DissolveSwarm(Address address) implements Step {
     }
 
     private void dissolve(ApplyContext context) throws RemoteException, InterruptedException {
-        Optional<Address> host =
-                Values.textOf(context.outputs(address), Cluster.FIRST_MANAGER).map(Address::parse);
+        Optional<Address> host = SwarmOutputs.of(context.outputs(address)).initializedOn();
         if (host.isEmpty() || context.observed(host.get()) instanceof Observed.Absent) {
             return;
         }
-        Optional<Membership> membership = LeaveCheck.readMembership(context, host.get());
+        Optional<Membership> membership = Membership.beforeLeaving(context, host.get());
         if (membership.isPresent() && isOwnedSwarm(context, membership.get())) {
             leave(HostEngines.api(context, host.get()), host.get());
         }
@@ -67,8 +65,8 @@ public record DissolveSwarm(Address address) implements Step {
     }
 
     private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {
-        int nodeCount = engine.list(ApiPath.to("/nodes")).size();
-        int serviceCount = engine.list(ApiPath.to("/services")).size();
+        int nodeCount = engine.nodes().size();
+        int serviceCount = SwarmService.list(engine).size();
         if (nodeCount > 1 || serviceCount > 0) {
             throw new RemoteException(
                     "Cannot dissolve the swarm on " + host.label() + ": it still has " + nodeCount
@@ -76,6 +74,6 @@ public record DissolveSwarm(Address address) implements Step {
                             + " services. Remove them first with `docker node rm` and `docker service rm`",
                     false);
         }
-        engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
+        engine.leaveSwarm(true);
     }
 }

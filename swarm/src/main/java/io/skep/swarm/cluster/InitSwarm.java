@@ -3,6 +3,9 @@ package io.skep.swarm.cluster;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,11 +14,12 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +36,7 @@ public record InitSwarm(
         @JsonProperty("node") Entries nodeSpec) implements Step {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
+    private static final Command SHOW_ROUTES = Command.readOnly("ip", "-4", "route", "show");
 
     @Override
     public Address target() {
@@ -50,7 +55,7 @@ public record InitSwarm(
         if (before.isInactive()) {
             Entries desired = context.resolve(spec);
             NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
-            PoolRoutes.checkNoOverlap(context, host, desired);
+            checkRoutes(context, SwarmSpec.of(desired).defaultAddrPool());
             engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
             context.progress("The swarm advertises " + addresses.advertise());
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {
@@ -77,6 +82,29 @@ public record InitSwarm(
     private RemoteException alreadyInSwarmError(ApplyContext context, Membership membership, String reason)
             throws RemoteException, InterruptedException {
         return new RemoteException(host.label() + " " + reason.strip(), false)
-                .advising(ForeignSwarm.nextSteps(context, host, membership));
+                .advising(SwarmDirectory.stepsToLeave(context, host, membership));
+    }
+
+    /** Fails if an address pool overlaps one of the host's routes. The pools cannot be changed after initialization. */
+    private void checkRoutes(ApplyContext context, List<String> pools) throws RemoteException, InterruptedException {
+        if (pools.isEmpty()) {
+            return;
+        }
+        CommandResult routes = context.connectReadOnly(host).query(SHOW_ROUTES);
+        for (String line : routes.stdout().lines().toList()) {
+            String destination = line.strip().split("\\s+", 2)[0];
+            Optional<Cidr> route = Cidr.parseIpv4(destination);
+            for (String pool : pools) {
+                if (route.isPresent()
+                        && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
+                    throw new RemoteException(
+                            host.label() + ": default_addr_pool " + pool
+                                    + " overlaps the host's route to " + destination + " (" + line.strip()
+                                    + "). Nodes would no longer reach that network, and the pool cannot"
+                                    + " be changed after the swarm is initialized. Choose another pool",
+                            false);
+                }
+            }
+        }
     }
 }

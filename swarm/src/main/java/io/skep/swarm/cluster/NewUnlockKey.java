@@ -5,10 +5,6 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Optional;
@@ -42,26 +38,21 @@ public final class NewUnlockKey implements PlanCheck {
     }
 
     private static Optional<String> effect(Change change) {
-        if (change instanceof Change.Create(Address _, Entries after, boolean _) && isAutolocked(after, false)) {
+        if (change instanceof Change.Create create
+                && SwarmSpec.of(create.after()).autolock().orElse(false)) {
             return Optional.of("creates an autolocked swarm");
         }
-        if (!(change instanceof Change.Update update)
-                || !isAutolocked(update.after(), isAutolocked(update.before(), false))) {
+        if (!(change instanceof Change.Update update)) {
             return Optional.empty();
         }
-        if (!isAutolocked(update.before(), false)) {
-            return Optional.of("turns autolock on");
+        SwarmSpec before = SwarmSpec.of(update.before());
+        SwarmSpec after = SwarmSpec.of(update.after());
+        if (!before.autolock().orElse(false)) {
+            return after.autolock().filter(enabled -> enabled).map(_ -> "turns autolock on");
         }
-        return rotation(update.after())
-                .filter(value -> !rotation(update.before()).equals(Optional.of(value)))
+        return Optional.ofNullable(after.rotate().get(Rotation.UNLOCK_KEY))
+                .filter(value -> after.autolock().orElse(true)
+                        && !value.equals(before.rotate().get(Rotation.UNLOCK_KEY)))
                 .map(_ -> "rotates the unlock key, so your saved copy stops working");
-    }
-
-    private static boolean isAutolocked(Entries swarm, boolean ifUnset) {
-        return Values.boolOf(swarm, Autolock.SETTING).orElse(ifUnset);
-    }
-
-    private static Optional<String> rotation(Entries swarm) {
-        return Rotation.requestedValue(swarm, Rotation.UNLOCK_KEY);
     }
 }

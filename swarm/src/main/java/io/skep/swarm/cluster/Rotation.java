@@ -1,7 +1,5 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
@@ -28,7 +26,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     private static final String LABEL_PREFIX = "io.skep.rotated.";
 
     /** Returns the rotations that the spec requests and that the swarm's labels do not show as done. */
-    static Rotation due(Entries desired, JsonNode labels) {
+    static Rotation due(SwarmSpec desired, JsonNode labels) {
         return new Rotation(
                 isDue(ROOT_CA, desired, labels),
                 isDue(JOIN_TOKENS, desired, labels),
@@ -48,9 +46,9 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     }
 
     /** Sets the rotation labels to the values in the spec. */
-    static void writeLabels(ObjectNode labels, Entries desired) {
+    static void writeLabels(ObjectNode labels, SwarmSpec desired) {
         for (String name : CREDENTIALS) {
-            requestedValue(desired, name)
+            Optional.ofNullable(desired.rotate().get(name))
                     .ifPresentOrElse(
                             value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
         }
@@ -77,13 +75,9 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);
     }
 
-    private static boolean isDue(String name, Entries desired, JsonNode labels) {
-        return requestedValue(desired, name)
+    private static boolean isDue(String name, SwarmSpec desired, JsonNode labels) {
+        return Optional.ofNullable(desired.rotate().get(name))
                 .filter(value -> !value.equals(labels.path(LABEL_PREFIX + name).asString("")))
                 .isPresent();
-    }
-
-    static Optional<String> requestedValue(Entries desired, String name) {
-        return Values.textOf(Values.entriesOf(desired, "rotate"), name);
     }
 }

@@ -4,10 +4,13 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -16,7 +19,7 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public String name() {
-        return "swarm";
+        return Kinds.SWARM;
     }
 
     @Override
@@ -55,5 +58,18 @@ public final class SwarmBlock implements BlockType {
 
     private static Resource resource(Entries body, SortedSet<Address> dependencies, String location) {
         return new Resource(Cluster.ADDRESS, body, dependencies, location);
+    }
+
+    /** Copies the swarm's {@code log} block into every service that has none. The engine accepts task defaults but does not store them. */
+    public static void applyDefaultLogging(Map<Address, Resource> resources) {
+        Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
+                .map(swarm -> SwarmSpec.of(swarm.spec()).log())
+                .orElse(Entries.NONE);
+        if (!log.entries().isEmpty()) {
+            resources.replaceAll((address, resource) ->
+                    address.is(Kinds.SERVICE) && !resource.spec().entries().containsKey(SwarmSpec.LOG_BLOCK)
+                            ? resource.withSpec(resource.spec().with(SwarmSpec.LOG_BLOCK, log))
+                            : resource);
+        }
     }
 }

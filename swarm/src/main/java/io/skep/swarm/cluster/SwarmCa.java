@@ -2,13 +2,12 @@ package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
@@ -34,14 +33,13 @@ final class SwarmCa {
      * Writes the {@code ca} and {@code external_ca} blocks of {@code spec} into the Engine API's swarm spec in {@code
      * document}. Settings that {@code spec} omits stay unchanged.
      */
-    static void write(ObjectNode document, Entries spec) {
-        Entries caBlock = Values.entriesOf(spec, "ca");
-        if (!caBlock.entries().isEmpty()) {
-            new DocumentWriter(caBlock, DocumentWriter.getOrCreateObject(document, "CAConfig"))
-                    .text("certificate", "SigningCACert")
-                    .text("key", "SigningCAKey");
+    static void write(ObjectNode document, SwarmSpec spec) {
+        if (spec.ca().isSet()) {
+            ObjectNode config = DocumentWriter.getOrCreateObject(document, "CAConfig");
+            spec.ca().certificate().ifPresent(pem -> config.put("SigningCACert", pem));
+            spec.ca().key().ifPresent(pem -> config.put("SigningCAKey", pem));
         }
-        List<Entries> externalCas = externalCaBlocks(spec);
+        List<Entries> externalCas = spec.rawExternalCa();
         if (!externalCas.isEmpty()) {
             var list = DocumentWriter.getOrCreateObject(document, "CAConfig").putArray("ExternalCAs");
             externalCas.forEach(externalCa -> new DocumentWriter(externalCa, list.addObject())
@@ -56,10 +54,10 @@ final class SwarmCa {
      * Reads the CA settings that a manager reports. The API never returns the key, so the last applied key is used
      * instead.
      *
-     * @param prior the last applied spec
-     * @param desired the desired spec
+     * @param prior the last applied {@code ca} block
+     * @param desired the desired one
      */
-    static void read(SwarmView cluster, Entries prior, Entries desired, ObservedValues values) {
+    static void read(SwarmView cluster, SwarmSpec.Ca prior, SwarmSpec.Ca desired, ObservedValues values) {
         List<Entries> externalCas = new ArrayList<>();
         cluster.spec()
                 .at("/CAConfig/ExternalCAs")
@@ -72,12 +70,12 @@ final class SwarmCa {
         if (!externalCas.isEmpty()) {
             values.blocks("external_ca", externalCas);
         }
-        if (Stream.of(desired, prior).allMatch(spec -> spec.get("ca") instanceof Value.Nothing)) {
+        if (!desired.isSet() && !prior.isSet()) {
             return;
         }
         String root = cluster.trustRoot();
         String certificate = Stream.of(desired, prior)
-                .flatMap(spec -> Values.textOf(Values.entriesOf(spec, "ca"), "certificate").stream())
+                .flatMap(ca -> ca.certificate().stream())
                 .filter(pem -> isSamePem(pem, root))
                 .findFirst()
                 .orElse(root);
@@ -85,7 +83,7 @@ final class SwarmCa {
                 "ca",
                 new ObservedValues()
                         .put("certificate", Values.text(certificate))
-                        .put("key", Values.entriesOf(prior, "ca").get("key")));
+                        .put("key", prior.rawKey()));
     }
 
     /** Waits until every node has the swarm's new root certificate, and returns the CA outputs to store. */
@@ -118,29 +116,21 @@ final class SwarmCa {
         String root = membership.cluster().trustRoot();
         boolean trusted = true;
         downNodes.clear();
-        for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
-            if (node.at("/Status/State").asString("").equals("ready")) {
-                trusted &= isSamePem(
-                        root, node.at("/Description/TLSInfo/TrustRoot").asString(root));
+        for (NodeView node : manager.nodes()) {
+            if (node.isReady()) {
+                trusted &= isSamePem(root, node.trustRoot().orElse(root));
             } else if (rotating) {
-                downNodes.add(node.at("/Description/Hostname").asString("?"));
+                downNodes.add(node.displayName());
             }
         }
         // The swarm ends a rotation when every node has a certificate from the new root, and only then tells the nodes
-        // to
-        // trust that root. A node that restarts in between, or sees another rotation, may never trust the others again.
+        // to trust that root. A node that restarts in between, or sees another rotation, may never trust the others
+        // again.
         return rotating || !trusted ? Optional.empty() : Optional.of(Cluster.caOutputs(membership));
     }
 
     /** Returns whether two PEM texts are equal, ignoring whitespace and line breaks. */
     private static boolean isSamePem(String first, String second) {
         return first.replaceAll("\\s", "").equals(second.replaceAll("\\s", ""));
-    }
-
-    private static List<Entries> externalCaBlocks(Entries spec) {
-        return Values.itemsOf(spec, "external_ca").stream()
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .toList();
     }
 }

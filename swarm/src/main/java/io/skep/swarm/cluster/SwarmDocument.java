@@ -68,17 +68,18 @@ final class SwarmDocument {
     static ObjectNode patch(ObjectNode current, Entries spec, Entries removals, Ownership ownership) {
         boolean initializing = current.isEmpty();
         ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
-        Rotation due = Rotation.due(spec, labels);
+        SwarmSpec settings = SwarmSpec.of(spec);
+        Rotation due = Rotation.due(settings, labels);
         OwnerLabels.remove(labels, removals);
         OwnerLabels.write(labels, ownership, Cluster.ADDRESS, spec);
-        Rotation.writeLabels(labels, spec);
+        Rotation.writeLabels(labels, settings);
         SwarmSetting.write(current, removals.overlaidWith(spec));
         Set<String> removedBlocks = new TreeSet<>(Values.textsOf(removals, REMOVED_BLOCKS_KEY));
         removedBlocks.removeIf(block -> !(spec.get(block) instanceof Value.Nothing));
         if (removedBlocks.contains("external_ca")) {
             DocumentWriter.getOrCreateObject(current, "CAConfig").remove("ExternalCAs");
         }
-        SwarmCa.write(current, spec);
+        SwarmCa.write(current, settings);
         if (removedBlocks.contains("ca") || (due.rootCa() && !initializing)) {
             Rotation.forceCaRotation(current);
         }
@@ -92,12 +93,16 @@ final class SwarmDocument {
         Entries requested = target.desired().orElse(reference);
         ObservedValues values = new ObservedValues();
         SwarmSetting.read(cluster.spec(), reference, values);
-        SwarmCa.read(cluster, reference, target.desired().orElse(Entries.NONE), values);
+        SwarmCa.read(
+                cluster,
+                SwarmSpec.of(reference).ca(),
+                SwarmSpec.of(target.desired().orElse(Entries.NONE)).ca(),
+                values);
         return values.block("rotate", Rotation.observedValues(cluster))
                 // The swarm does not store these: the upgrade policy only affects plans, and logging is set on each
                 // service.
                 .put(UpgradePolicy.BLOCK, requested.get(UpgradePolicy.BLOCK))
-                .put(DefaultLogging.BLOCK, requested.get(DefaultLogging.BLOCK))
+                .put(SwarmSpec.LOG_BLOCK, requested.get(SwarmSpec.LOG_BLOCK))
                 .put(Rotation.AFTER_JOIN, reference.get(Rotation.AFTER_JOIN))
                 .texts("default_addr_pool", cluster.json().path("DefaultAddrPool"))
                 .number("subnet_size", cluster.json().path("SubnetSize"))

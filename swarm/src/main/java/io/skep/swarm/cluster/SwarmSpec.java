@@ -8,40 +8,53 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The {@code swarm} block, or the settings that a refresh observed. {@link SwarmSetting} has the settings that are only
- * passed on to the engine.
+ * passed on to the engine. A {@code raw} component holds a field as it is, to tell whether it is unknown or sensitive.
  *
  * @param autolock empty if the topology does not manage the setting
+ * @param rotate for each credential, the value whose change requests a rotation
  * @param log the default {@code log} block of services
  */
 public record SwarmSpec(
         List<String> defaultAddrPool,
         @Default("24") long subnetSize,
         @Default("4789") long dataPathPort,
+        @Default("1") long heartbeatTick,
+        @Default("10") long electionTick,
         Optional<Boolean> autolock,
         boolean rotateAfterJoin,
         List<ExternalCa> externalCa,
-        Optional<Ca> ca,
-        Rotate rotate,
+        Ca ca,
+        Map<String, String> rotate,
         UpgradePolicy upgrade,
-        Entries log) {
+        Entries log,
+        @Named("external_ca") List<Entries> rawExternalCa,
+        @Named("rotate") Entries rawRotate) {
 
-    /** The components are values, because the validator must tell a sensitive or unknown one from plain text. */
-    public record Ca(Value certificate, Value key) {}
+    public record Ca(
+            Optional<String> certificate,
+            Optional<String> key,
+            @Named("certificate") Value rawCertificate,
+            @Named("key") Value rawKey) {
+        boolean isSet() {
+            return !rawCertificate.equals(Value.NOTHING) || !rawKey.equals(Value.NOTHING);
+        }
+    }
 
     public record ExternalCa(Value url) {}
 
-    /** For each credential, the value whose change requests a rotation. */
-    public record Rotate(Value ca, Value joinTokens, Value unlockKey) {}
+    static final String LOG_BLOCK = "log";
 
     private static final Type TEXT = new Type.Text();
 
@@ -67,6 +80,10 @@ public record SwarmSpec(
             optional(Rotation.JOIN_TOKENS, TEXT, "Change this value to rotate both join tokens."),
             optional(Rotation.UNLOCK_KEY, TEXT, "Change this value to rotate the unlock key."));
 
+    private static final Schema LOG = Schema.of(
+            required("driver", TEXT, "The log driver of services that have no log block."),
+            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
+
     static final Schema SCHEMA = Schema.of(
                     optional(
                                     "default_addr_pool",
@@ -91,7 +108,7 @@ public record SwarmSpec(
             .withBlock("ca", false, false, CA)
             .withBlock("rotate", false, false, ROTATE)
             .withBlock(UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA)
-            .withBlock(DefaultLogging.BLOCK, false, false, DefaultLogging.SCHEMA);
+            .withBlock(LOG_BLOCK, false, false, LOG);
 
     private static final SpecReader<SwarmSpec> READER = SpecReader.of(SwarmSpec.class, SCHEMA);
 

@@ -26,6 +26,8 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.SwarmOutputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
 
     @Override
     public String kind() {
-        return "swarm";
+        return Kinds.SWARM;
     }
 
     @Override
@@ -113,7 +115,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
     private static boolean isAbandoned(ReadContext context, RefreshTarget target, Address manager) {
         return context.isBeingRemoved(manager.node())
                 && !target.outputs().entries().containsKey(OwnerLabels.IMPORTED)
-                && Stream.of("node", "network", "secret", "config")
+                && Stream.of(Kinds.NODE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG)
                         .allMatch(kind -> context.outputs(kind).isEmpty());
     }
 
@@ -124,7 +126,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
      */
     @Override
     public boolean isPartiallyCreated(Entries observed) {
-        return Values.boolOf(observed, ABANDONED).orElse(false);
+        return Cluster.ObservedSwarm.of(observed).abandoned();
     }
 
     /**
@@ -174,7 +176,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
                     "the swarm that " + host + " manages is not owned by this state: " + foreignReason.get());
         }
         Entries outputs = OwnerLabels.keepImportedFlag(target.outputs(), Cluster.outputs(membership, host));
-        Optional<String> firstManagerHost = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
+        Optional<String> firstManagerHost = SwarmOutputs.of(target.outputs()).manager();
         Entries values = SwarmDocument.observedValues(cluster, target);
         boolean aloneElsewhere = membership.isOnlyManager()
                 && !firstManagerHost.orElse(host.toString()).equals(host.toString());
@@ -242,9 +244,12 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
         Address address = create.address();
         Entries after = create.after();
         Optional<Address> initializedOn = Cluster.initializedOn(context);
-        Optional<Address> retainedHost =
-                initializedOn.filter(host -> context.desiredAddresses("node").contains(host.node()));
-        Address firstHost = retainedHost.orElseGet(() -> firstManager(context));
+        Optional<Address> retainedHost = initializedOn.filter(
+                host -> context.desiredAddresses(Kinds.NODE).contains(host.node()));
+        Address firstHost = retainedHost
+                .or(() -> NodeSpec.desiredManagers(context).stream().findFirst().map(Address::host))
+                // A plan rule rejects a topology without a manager.
+                .orElse(Cluster.ADDRESS);
         List<Step> steps = new ArrayList<>();
         if (initializedOn.isPresent() && retainedHost.isEmpty()) {
             steps.add(new DissolveSwarm(address));
@@ -255,21 +260,6 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
             steps.add(new UpdateSwarm(address, after, Entries.NONE));
         }
         return steps;
-    }
-
-    /**
-     * Returns the host of the desired manager with the lowest address. If the topology has no manager, which a plan
-     * rule rejects, returns the swarm's own address.
-     */
-    private static Address firstManager(PlanContext context) {
-        return context.desiredAddresses("node").stream()
-                .filter(node -> context.spec(node)
-                        .flatMap(spec -> Values.textOf(spec, "role"))
-                        .filter("manager"::equals)
-                        .isPresent())
-                .findFirst()
-                .map(node -> node.host())
-                .orElse(Cluster.ADDRESS);
     }
 
     private static Entries nodeSpec(PlanContext context, Address firstHost) {

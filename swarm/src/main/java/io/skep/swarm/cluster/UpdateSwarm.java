@@ -40,7 +40,7 @@ public record UpdateSwarm(
             JsonNode labels = manager.swarm().labels();
             return manager.updateSpec(
                     SWARM,
-                    Rotation.due(desired, labels).updatePath(),
+                    Rotation.due(SwarmSpec.of(desired), labels).updatePath(),
                     current -> SwarmDocument.patch(current, desired, removals, context.ownership()));
         });
         return SwarmCa.awaitRotation(context);

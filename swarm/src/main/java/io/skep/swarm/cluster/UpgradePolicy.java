@@ -3,12 +3,9 @@ package io.skep.swarm.cluster;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
-import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.manager.Cluster;
 import java.util.List;
 
 /**
@@ -60,20 +57,5 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
 
     public UpgradePolicy {
         canary = List.copyOf(canary);
-    }
-
-    /** Returns the policy of the swarm being planned. */
-    public static UpgradePolicy of(PlanContext context) {
-        return of(context.spec(Cluster.ADDRESS).orElse(Entries.NONE));
-    }
-
-    /** Returns the policy in a swarm's spec. */
-    public static UpgradePolicy of(Entries swarmSpec) {
-        Entries block = Values.entriesOf(swarmSpec, BLOCK);
-        return new UpgradePolicy(
-                Values.longOf(block, "batch").orElse(1L),
-                Values.textsOf(block, "canary"),
-                Values.textOf(block, "surge").orElse(START_FIRST),
-                Values.textOf(block, "observe").orElse(""));
     }
 }

@@ -45,6 +45,24 @@ public final class EngineApi extends EngineReader {
         return call("POST", path, "", DEFAULT_TIMEOUT);
     }
 
+    /** Patches a node's spec, as {@link #updateSpec} does. */
+    public boolean updateNode(String id, UnaryOperator<ObjectNode> patch) throws RemoteException, InterruptedException {
+        return updateSpec(ApiPath.to("/nodes", id), ApiPath.to("/nodes", id, "update"), patch);
+    }
+
+    public boolean setNodeRole(String id, String role) throws RemoteException, InterruptedException {
+        return updateNode(id, spec -> spec.put("Role", role));
+    }
+
+    /** Removes a node's entry, even if the node is not down. The managers still refuse to remove a Raft member. */
+    public void removeNode(String id) throws RemoteException, InterruptedException {
+        delete(ApiPath.to("/nodes", id).with("force", "true"));
+    }
+
+    public void leaveSwarm(boolean force) throws RemoteException, InterruptedException {
+        post(ApiPath.to("/swarm/leave").with("force", Boolean.toString(force)));
+    }
+
     /** Pulls an image. Fails if the engine reports an error in the progress stream. */
     public void pull(String image, RegistryAuth auth) throws RemoteException, InterruptedException {
         ApiPath path = ApiPath.to("/images/create").with("fromImage", image);

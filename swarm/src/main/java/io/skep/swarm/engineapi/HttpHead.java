@@ -72,11 +72,11 @@ public record HttpHead(String startLine, SortedMap<String, String> headers) {
         if (header("transfer-encoding")
                 .filter(encoding -> encoding.toLowerCase(Locale.ROOT).contains("chunked"))
                 .isPresent()) {
-            return new ChunkedInput(in);
+            return BodyInput.chunked(in);
         }
         Optional<String> length = header("content-length");
         if (length.isPresent()) {
-            return new FixedLengthInput(in, parseLength(length.get()));
+            return BodyInput.ofLength(in, parseLength(length.get()));
         }
         return isRequest || !hasBody() ? InputStream.nullInputStream() : in;
     }

@@ -1,9 +1,19 @@
 package io.skep.swarm.legacy;
 
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A legacy Swarm container as the engine reports it, regardless of who created it.
@@ -25,6 +35,10 @@ record LegacyContainer(
         boolean certificatesMounted,
         List<Integer> publishedPorts,
         int exitCode) {
+    private static final ApiPath LIST_ALL = ApiPath.to("/containers/json").with("all", "true");
+
+    /** Matches {@code swarm}, {@code swarm:1.2.9} and {@code registry.shop:5000/docker/swarm@sha256:...}. */
+    private static final Pattern IMAGE = Pattern.compile("(?:.*/)?swarm(?::[^/:@]+)?(?:@.*)?");
 
     LegacyContainer {
         publishedPorts = List.copyOf(publishedPorts);
@@ -63,5 +77,56 @@ record LegacyContainer(
 
     LegacyRole role() {
         return arguments.role();
+    }
+
+    /** Returns all legacy Swarm containers on the engine, whoever started them, managers first and then by name. */
+    static List<LegacyContainer> list(EngineReader engine) throws RemoteException, InterruptedException {
+        List<LegacyContainer> found = new ArrayList<>();
+        for (ObjectNode container : engine.list(LIST_ALL)) {
+            if (isCandidate(container)) {
+                inspect(engine, container.path("Id").asString("")).ifPresent(found::add);
+            }
+        }
+        found.sort(Comparator.comparing(LegacyContainer::role).thenComparing(LegacyContainer::name));
+        return found;
+    }
+
+    private static boolean isCandidate(JsonNode container) {
+        boolean hasKnownName = container
+                .path("Names")
+                .valueStream()
+                .map(name -> name.asString("").replaceFirst("^/", ""))
+                .anyMatch(name -> name.equals(LegacyRole.MANAGER.containerName())
+                        || name.equals(LegacyRole.AGENT.containerName()));
+        return hasKnownName
+                || IMAGE.matcher(container.path("Image").asString("")).matches()
+                || !OwnerLabels.hasNoOwner(container.path("Labels"));
+    }
+
+    static Optional<LegacyContainer> inspect(EngineReader engine, String id)
+            throws RemoteException, InterruptedException {
+        return engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
+    }
+
+    /**
+     * Finds the container for a role by the ID in the state or, failing that, by the name that docker-machine uses.
+     *
+     * @param storedOutputs the resource's outputs in the state
+     */
+    static Optional<LegacyContainer> find(EngineReader engine, LegacyRole role, Entries storedOutputs)
+            throws RemoteException, InterruptedException {
+        Optional<String> id = LegacyOutputs.of(storedOutputs).containerId(role);
+        if (id.isPresent()) {
+            Optional<LegacyContainer> stored = inspect(engine, id.get());
+            if (stored.isPresent()) {
+                return stored;
+            }
+        }
+        return inspect(engine, role.containerName());
+    }
+
+    /** Returns why this topology does not own the container, or empty if it does. */
+    Optional<String> foreignReason(LegacyRole role, Ownership ownership, Entries storedOutputs) {
+        return OwnerLabels.unmanagedReason(labels, ownership, storedOutputs, role.idOutput(), id);
     }
 }

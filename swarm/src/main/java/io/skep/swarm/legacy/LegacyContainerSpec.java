@@ -3,7 +3,6 @@ package io.skep.swarm.legacy;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
@@ -29,29 +28,23 @@ record LegacyContainerSpec(String image, LegacyArguments arguments) {
      * @param spec a spec whose values are all known
      * @param address the address at which other hosts reach this host
      */
-    static LegacyContainerSpec of(LegacyRole role, Entries spec, String address) {
+    static LegacyContainerSpec of(LegacyRole role, LegacySpec spec, String address) {
         String host = address.contains(":") ? "[" + address + "]" : address;
         boolean manager = role == LegacyRole.MANAGER;
-        String listen = manager ? text(spec, LegacySpec.LISTEN) : "";
-        String port = manager
-                ? listen.substring(listen.lastIndexOf(':') + 1)
-                : Long.toString(Values.longOf(spec, LegacySpec.ENGINE_PORT).orElse(2376L));
+        String listen = manager ? spec.listen() : "";
+        String port = manager ? listen.substring(listen.lastIndexOf(':') + 1) : Long.toString(spec.enginePort());
         return new LegacyContainerSpec(
-                text(spec, LegacySpec.IMAGE),
+                spec.image(),
                 new LegacyArguments(
                         role,
-                        Values.boolOf(spec, LegacySpec.EXPERIMENTAL).orElse(false),
-                        manager && Values.boolOf(spec, LegacySpec.TLS).orElse(true),
+                        spec.experimental(),
+                        manager && spec.tls(),
                         listen,
-                        manager ? text(spec, LegacySpec.STRATEGY) : "",
+                        manager ? spec.strategy() : "",
                         host + ":" + port,
-                        Values.textsOf(spec, manager ? LegacySpec.OPTIONS : LegacySpec.JOIN_OPTIONS),
-                        text(spec, LegacySpec.DISCOVERY),
+                        manager ? spec.options() : spec.joinOptions(),
+                        spec.discovery(),
                         List.of()));
-    }
-
-    private static String text(Entries spec, String name) {
-        return Values.textOf(spec, name).orElse("");
     }
 
     /** Returns the body of the request that creates the container. */

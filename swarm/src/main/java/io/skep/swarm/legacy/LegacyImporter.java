@@ -15,7 +15,6 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.HostEngines;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +35,12 @@ public final class LegacyImporter {
     static Observed observe(ResourceType type, ReadContext context, RefreshTarget target, String importId)
             throws InterruptedException {
         Address host = target.address().host();
-        if (context.observed(host) instanceof Observed.Absent
-                || context.observed(host.engine()) instanceof Observed.Absent) {
+        if (LegacyRefresher.hasNoEngine(context, host)) {
             return new Observed.Absent();
         }
         List<LegacyContainer> containers;
         try {
-            containers = LegacyContainers.list(HostEngines.reader(context, host));
+            containers = LegacyContainer.list(HostEngines.reader(context, host));
         } catch (RemoteException e) {
             return new Observed.Unreachable(ErrorText.of(e));
         }
@@ -98,7 +96,7 @@ public final class LegacyImporter {
         for (Address host : hosts) {
             try {
                 EngineReader engine = HostEngines.reader(context, host);
-                List<LegacyContainer> containers = LegacyContainers.list(engine).stream()
+                List<LegacyContainer> containers = LegacyContainer.list(engine).stream()
                         .filter(container -> OwnerLabels.hasNoOwner(container.labels()))
                         .toList();
                 Optional<String> duplicates = describeDuplicates(containers);
@@ -119,14 +117,14 @@ public final class LegacyImporter {
         Entries defaults = NonDefaultValues.withDefaults(LegacySpec.BLOCK, Entries.NONE);
         // Set advertise_addr only if the container advertises an address other than the host's default.
         String advertised = containers.getFirst().arguments().address();
-        boolean isDefaultAddress = advertised.equals(AdvertiseAddress.resolve(context, host, Entries.NONE));
+        boolean isDefaultAddress = advertised.equals(AdvertiseAddress.resolve(context, host, Optional.empty()));
         Entries spec = isDefaultAddress ? defaults : defaults.with(LegacySpec.ADVERTISE, Values.text(advertised));
         RefreshTarget target = new RefreshTarget(address, Optional.of(spec), Optional.empty(), outputs(containers));
         Entries observed =
                 LegacyRefresher.refresh(context, target) instanceof Observed.Present present ? present.values() : spec;
-        List<String> notes = new ArrayList<>();
-        Values.textsOf(observed, LegacySpec.UNLIKE)
-                .forEach(difference -> notes.add(difference + "; the next plan will show the difference"));
+        List<String> notes = LegacySpec.of(observed).unlike().stream()
+                .map(difference -> difference + "; the next plan will show the difference")
+                .toList();
         return new AdoptedResource(
                 address,
                 LegacySpec.BLOCK,

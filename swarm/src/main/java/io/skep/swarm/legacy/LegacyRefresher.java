@@ -15,19 +15,14 @@ import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the legacy Swarm containers of one host and reports them as the attributes of a {@code legacy_swarm} block. */
 final class LegacyRefresher {
 
-    /**
-     * The output that holds the engine's {@code --cluster-store}, the key-value store in which engines before 23.0 keep
-     * their overlay networks. docker-machine users configured it along with legacy Swarm.
-     */
     static final String CLUSTER_STORE = "cluster_store";
 
     private final ReadContext context;
@@ -41,8 +36,7 @@ final class LegacyRefresher {
 
     static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address host = target.address().host();
-        if (context.observed(host) instanceof Observed.Absent
-                || context.observed(host.engine()) instanceof Observed.Absent) {
+        if (hasNoEngine(context, host)) {
             return new Observed.Absent();
         }
         try {
@@ -52,19 +46,23 @@ final class LegacyRefresher {
         }
     }
 
+    static boolean hasNoEngine(ReadContext context, Address host) {
+        return context.observed(host) instanceof Observed.Absent
+                || context.observed(host.engine()) instanceof Observed.Absent;
+    }
+
     private Observed observe(EngineReader engine) throws RemoteException, InterruptedException {
         String clusterStore = engine.info().clusterStore();
         Optional<Observed> foreign = Optional.empty();
         for (LegacyRole role : LegacyRole.values()) {
-            Optional<LegacyContainer> found = LegacyContainers.find(engine, role, target.outputs());
+            Optional<LegacyContainer> found = LegacyContainer.find(engine, role, target.outputs());
             if (found.isEmpty()) {
                 continue;
             }
-            Optional<String> reason =
-                    LegacyContainers.foreignReason(found.get(), role, context.ownership(), target.outputs());
+            Optional<String> reason = found.get().foreignReason(role, context.ownership(), target.outputs());
             if (reason.isEmpty()) {
                 owned.put(role, found.get());
-            } else if (foreign.isEmpty() && expectedRoles().contains(role)) {
+            } else if (foreign.isEmpty() && isExpected(role)) {
                 // If both containers are unmanaged, report the manager. An import by its name adopts both.
                 foreign = Optional.of(foreignContainer(engine, found.get(), reason.get()));
             }
@@ -78,11 +76,10 @@ final class LegacyRefresher {
         return owned.isEmpty() ? new Observed.Absent() : new Observed.Present(observedValues(), outputs(clusterStore));
     }
 
-    private Set<LegacyRole> expectedRoles() {
-        EnumSet<LegacyRole> roles = EnumSet.noneOf(LegacyRole.class);
-        target.desired().map(LegacyRole::of).ifPresent(roles::addAll);
-        target.stored().map(LegacyRole::of).ifPresent(roles::addAll);
-        return roles;
+    private boolean isExpected(LegacyRole role) {
+        return Stream.of(target.desired(), target.stored())
+                .flatMap(Optional::stream)
+                .anyMatch(spec -> LegacySpec.of(spec).roles().contains(role));
     }
 
     private Observed foreignContainer(EngineReader engine, LegacyContainer container, String reason) {
@@ -140,7 +137,10 @@ final class LegacyRefresher {
         // The advertised address does not matter for a resource that is no longer configured.
         Optional<String> address = target.desired().isEmpty()
                 ? Optional.empty()
-                : Optional.of(AdvertiseAddress.resolve(context, target.address().host(), target.spec()));
+                : Optional.of(AdvertiseAddress.resolve(
+                        context,
+                        target.address().host(),
+                        LegacySpec.of(target.spec()).advertiseAddr()));
         for (LegacyContainer container : owned.values()) {
             differences.addAll(LegacyContainerSpec.findDeviations(container));
             boolean advertiseDiffers = address.isPresent()

@@ -1,9 +1,5 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 
 /** A role of a host in a legacy swarm. Each role runs as a container with the name that docker-machine uses. */
@@ -40,20 +36,5 @@ public enum LegacyRole {
     /** Returns the name of the output that holds the container's ID. */
     String idOutput() {
         return keyword() + "_id";
-    }
-
-    /** Returns the roles that a spec configures, manager first. */
-    static List<LegacyRole> of(Entries spec) {
-        List<LegacyRole> roles = new ArrayList<>();
-        boolean manager = Values.textOf(spec, LegacySpec.ROLE)
-                .filter(MANAGER.keyword()::equals)
-                .isPresent();
-        if (manager) {
-            roles.add(MANAGER);
-        }
-        if (!manager || Values.boolOf(spec, LegacySpec.AGENT).orElse(true)) {
-            roles.add(AGENT);
-        }
-        return roles;
     }
 }

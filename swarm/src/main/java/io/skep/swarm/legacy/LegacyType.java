@@ -13,6 +13,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -20,6 +21,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
@@ -58,7 +60,7 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
         @Override
         public Resource resource(EvaluatedBlock host, Entries body) {
             requireEngine(host, "Legacy swarm member has no engine", "a legacy swarm");
-            LegacyValidator.validate(host, body);
+            validate(host, LegacySpec.of(body));
             return LegacyType.resource(
                     host.address(), body, host.dependencies(), range(host).toString());
         }
@@ -90,8 +92,8 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
      */
     public static boolean isTlsManager(Entries host) {
         return host.get(KIND) instanceof Entries block
-                && LegacyRole.of(block).contains(LegacyRole.MANAGER)
-                && Values.boolOf(block, LegacySpec.TLS).orElse(true);
+                && LegacySpec.of(block).isManager()
+                && LegacySpec.of(block).tls();
     }
 
     @Override
@@ -140,11 +142,10 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
         List<OwnedResource> resources = new ArrayList<>();
         Set<Address> reported = new TreeSet<>();
         for (Address host : context.outputs(Kinds.HOST).keySet()) {
-            if (context.observed(host) instanceof Observed.Absent
-                    || context.observed(host.engine()) instanceof Observed.Absent) {
+            if (LegacyRefresher.hasNoEngine(context, host)) {
                 continue;
             }
-            for (LegacyContainer container : LegacyContainers.list(HostEngines.reader(context, host))) {
+            for (LegacyContainer container : LegacyContainer.list(HostEngines.reader(context, host))) {
                 Entries outputs = Entries.NONE.with(container.role().idOutput(), Values.text(container.id()));
                 OwnerLabels.toOwnedResource(container.labels(), context.ownership(), KIND, outputs)
                         .filter(owned -> reported.add(owned.address()))
@@ -162,14 +163,15 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return runSteps(create.address(), create.after(), LegacyRole.of(create.after()));
+        return runSteps(
+                create.address(), create.after(), LegacySpec.of(create.after()).roles());
     }
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        List<LegacyRole> desired = LegacyRole.of(update.after());
+        List<LegacyRole> desired = LegacySpec.of(update.after()).roles();
         List<Step> steps = new ArrayList<>();
-        LegacyRole.of(update.before()).stream()
+        LegacySpec.of(update.before()).roles().stream()
                 .filter(role -> !desired.contains(role))
                 .forEach(role -> steps.add(new RemoveLegacyContainer(update.address(), role.keyword())));
         steps.addAll(runSteps(update.address(), update.after(), affectedRoles(desired, update.differences())));
@@ -178,7 +180,7 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return LegacyRole.of(delete.before()).stream()
+        return LegacySpec.of(delete.before()).roles().stream()
                 .<Step>map(role -> new RemoveLegacyContainer(delete.address(), role.keyword()))
                 .toList();
     }
@@ -207,5 +209,37 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
                 "RemoveLegacyContainer", RemoveLegacyContainer.class, "RunLegacyContainer", RunLegacyContainer.class);
+    }
+
+    /** Reports what the schema cannot express to the host's diagnostics. */
+    private static void validate(EvaluatedBlock host, LegacySpec spec) {
+        if (spec.role().equals(Optional.of(LegacyRole.AGENT)) && !spec.agent()) {
+            reportError(
+                    host,
+                    LegacySpec.AGENT,
+                    "Conflicting legacy swarm settings",
+                    "has role = \"agent\" but also agent = false.",
+                    "Remove agent = false, or remove the whole block.");
+        }
+        for (String name : List.of(LegacySpec.OPTIONS, LegacySpec.JOIN_OPTIONS)) {
+            (name.equals(LegacySpec.OPTIONS) ? spec.options() : spec.joinOptions())
+                    .stream()
+                            .filter(option -> option.startsWith("-") || option.isBlank() || option.contains(" "))
+                            .forEach(
+                                    option -> reportError(
+                                            host,
+                                            name,
+                                            "Invalid legacy swarm flag",
+                                            "has the invalid flag \"" + option + "\" in " + name + ".",
+                                            "Write a flag without its dashes, and its value after an equals sign: \"heartbeat=30s\"."));
+        }
+    }
+
+    private static void reportError(EvaluatedBlock host, String name, String summary, String detail, String hint) {
+        SourceRange blockLocation = host.sourceRanges().getOrDefault(KIND, host.range());
+        SourceRange location = host.sourceRanges().getOrDefault(KIND + "." + name, blockLocation);
+        host.diagnostics()
+                .add(Diagnostic.error(summary, host.address() + " " + detail, location)
+                        .withHint(hint));
     }
 }

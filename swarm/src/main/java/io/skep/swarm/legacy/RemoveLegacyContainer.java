@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.HostEngines;
 import java.util.Locale;
@@ -38,12 +39,12 @@ public record RemoveLegacyContainer(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
-        Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
+        Optional<LegacyContainer> existing = LegacyContainer.find(engine, role(), context.outputs(address));
         if (existing.isEmpty()) {
             return Entries.NONE;
         }
         Optional<String> foreignReason =
-                LegacyContainers.foreignReason(existing.get(), role(), context.ownership(), context.outputs(address));
+                existing.get().foreignReason(role(), context.ownership(), context.outputs(address));
         if (foreignReason.isPresent()) {
             context.progress("Keeping " + existing.get().name() + " on " + engine.host() + ": " + foreignReason.get());
             return Entries.NONE;
@@ -54,6 +55,7 @@ public record RemoveLegacyContainer(
 
     /** Removes the container together with the anonymous volume that its image declares. */
     static void remove(EngineApi engine, LegacyContainer container) throws RemoteException, InterruptedException {
-        engine.delete(LegacyContainers.apiPath(container).with("force", "true").with("v", "true"));
+        engine.delete(
+                ApiPath.to("/containers", container.id()).with("force", "true").with("v", "true"));
     }
 }

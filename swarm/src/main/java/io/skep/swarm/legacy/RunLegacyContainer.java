@@ -7,8 +7,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
@@ -46,16 +49,16 @@ public record RunLegacyContainer(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
-        Entries desired = context.resolve(spec);
-        LegacyContainerSpec containerSpec =
-                LegacyContainerSpec.of(role(), desired, AdvertiseAddress.resolve(context, address.host(), desired));
-        Optional<LegacyContainer> existing = LegacyContainers.find(engine, role(), context.outputs(address));
+        LegacySpec desired = LegacySpec.of(context.resolve(spec));
+        LegacyContainerSpec containerSpec = LegacyContainerSpec.of(
+                role(), desired, AdvertiseAddress.resolve(context, address.host(), desired.advertiseAddr()));
+        Optional<LegacyContainer> existing = LegacyContainer.find(engine, role(), context.outputs(address));
         List<String> differences =
                 existing.isEmpty() ? List.of() : findDifferences(context, engine, containerSpec, existing.get());
         boolean keepExisting = existing.isPresent() && differences.isEmpty();
         if (!keepExisting) {
             // Pull the image before removing the running container.
-            LegacyImage.ensurePresent(context, engine, containerSpec.image());
+            ensureImage(context, engine, containerSpec.image());
         }
         if (existing.isPresent() && !keepExisting) {
             context.progress("Recreating the container because " + String.join("; ", differences));
@@ -75,8 +78,7 @@ public record RunLegacyContainer(
     private List<String> findDifferences(
             ApplyContext context, EngineApi engine, LegacyContainerSpec containerSpec, LegacyContainer existing)
             throws RemoteException {
-        Optional<String> foreignReason =
-                LegacyContainers.foreignReason(existing, role(), context.ownership(), context.outputs(address));
+        Optional<String> foreignReason = existing.foreignReason(role(), context.ownership(), context.outputs(address));
         if (foreignReason.isPresent()) {
             throw new RemoteException(
                     engine.host() + ": container " + existing.name() + " already exists: " + foreignReason.get()
@@ -104,8 +106,7 @@ public record RunLegacyContainer(
             throws RemoteException, InterruptedException {
         for (int check = 0; check < CHECK_COUNT; check++) {
             context.sleep(CHECK_INTERVAL);
-            Optional<LegacyContainer> current =
-                    engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
+            Optional<LegacyContainer> current = LegacyContainer.inspect(engine, id);
             if (current.filter(LegacyContainer::running).isEmpty()) {
                 throw new RemoteException(
                         engine.host() + ": " + role().containerName() + " stopped right after starting (exit code "
@@ -113,6 +114,25 @@ public record RunLegacyContainer(
                                 + "). On that host, run: docker logs " + role().containerName(),
                         false);
             }
+        }
+    }
+
+    /** Pulls the image, as docker-machine did, unless the engine has it, for example from a preloaded archive. */
+    private static void ensureImage(ApplyContext context, EngineApi engine, String image)
+            throws RemoteException, InterruptedException {
+        if (engine.find(ApiPath.to("/images", (image + "/json").split("/", -1))).isPresent()) {
+            return;
+        }
+        context.progress("Pulling " + image);
+        try {
+            engine.pull(image, Registry.authFor(context, new ImageName(image)));
+        } catch (RemoteException e) {
+            throw new RemoteException(
+                    engine.host() + ": image " + image + " is not on the engine and could not be pulled: "
+                            + ErrorText.of(e)
+                            + ". Export it with `docker save` and preload the archive: engine { preload = [\"swarm.tar\"] }",
+                    e.retryable(),
+                    e);
         }
     }
 }

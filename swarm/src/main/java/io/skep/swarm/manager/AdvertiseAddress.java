@@ -5,13 +5,16 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
 /**
  * Determines the address that a node advertises to other nodes. The engine accepts IP addresses and interface names,
  * but not host names.
+ *
+ * <p>Also detects a member whose host no longer has its advertised address. That check relies on the host's own list of
+ * addresses, and reports no change if the host cannot list them.
  */
 public final class AdvertiseAddress {
 
@@ -22,11 +25,11 @@ public final class AdvertiseAddress {
      * subnet of the host) if it is set, then the host's private address, then the address that skep connects to. A host
      * name is resolved on the host itself.
      *
-     * @param nodeSpec the node's spec, with all values known
+     * @param configured the value of {@code advertise_addr}
      */
-    public static String resolve(ReadContext context, Address host, Entries nodeSpec)
+    public static String resolve(ReadContext context, Address host, Optional<String> configured)
             throws RemoteException, InterruptedException {
-        Optional<String> configured = Values.textOf(nodeSpec, NodeAddresses.ADVERTISE);
+
         if (configured.isPresent()) {
             return HostAddresses.isIpLiteral(configured.get())
                     ? configured.get()
@@ -39,11 +42,8 @@ public final class AdvertiseAddress {
     }
 
     /** Returns the host's private address if it has one, otherwise the address that skep connects to. */
-    static Optional<String> defaultAddress(ReadContext context, Address host) {
-        Entries outputs = context.outputs(host);
-        return Values.textOf(outputs, "private_address")
-                .filter(privateAddress -> !privateAddress.isEmpty())
-                .or(() -> Values.textOf(outputs, "address"));
+    private static Optional<String> defaultAddress(ReadContext context, Address host) {
+        return HostOutputs.of(context.outputs(host)).internalAddress();
     }
 
     private static boolean isIpAddress(String address) {
@@ -61,5 +61,49 @@ public final class AdvertiseAddress {
                     false);
         }
         return fields[0];
+    }
+
+    /**
+     * Returns whether the member's address has changed.
+     *
+     * @param nodeSpec the spec with which the node joined
+     */
+    public static boolean hasMoved(ReadContext context, Address host, Membership membership, Entries nodeSpec)
+            throws RemoteException, InterruptedException {
+        String advertised = membership.address();
+        // The only manager cannot leave and rejoin. It gets its new address in place.
+        if (membership.isInactive() || advertised.isEmpty() || membership.isOnlyManager()) {
+            return false;
+        }
+        Optional<String> configured = NodeSpec.of(nodeSpec).advertiseAddr();
+        if (configured.isPresent() && HostAddresses.isIpLiteral(configured.get())) {
+            return false;
+        }
+        if (configured.isEmpty()
+                && defaultAddress(context, host).filter(advertised::equals).isPresent()) {
+            return false;
+        }
+        HostAddresses current = HostAddresses.read(context, host);
+        return !current.addresses().isEmpty()
+                && (configured.isPresent()
+                        ? !current.resolve(NodeAddresses.ADVERTISE, configured.get())
+                                .equals(advertised)
+                        : !current.contains(advertised));
+    }
+
+    /**
+     * Returns whether a member advertises an address that its host no longer has, and that its spec does not ask for.
+     *
+     * @param nodeSpec the desired spec, whose {@code advertise_addr} may be a public address that is not on the host
+     */
+    public static boolean hasLostAddress(ReadContext context, Address host, Membership membership, Entries nodeSpec)
+            throws RemoteException, InterruptedException {
+        String advertised = membership.address();
+        Optional<String> expected = NodeSpec.of(nodeSpec).advertiseAddr().or(() -> defaultAddress(context, host));
+        if (advertised.isEmpty() || expected.equals(Optional.of(advertised))) {
+            return false;
+        }
+        HostAddresses current = HostAddresses.read(context, host);
+        return !current.addresses().isEmpty() && !current.contains(advertised);
     }
 }

@@ -7,7 +7,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
@@ -40,7 +39,7 @@ public final class Autolock {
      */
     public static boolean isEnabled(PlanContext context) {
         return context.observed(Cluster.ADDRESS) instanceof Observed.Present(Entries values, Entries _)
-                && Values.boolOf(values, SETTING).orElse(false);
+                && Cluster.ObservedSwarm.of(values).autolock();
     }
 
     /**

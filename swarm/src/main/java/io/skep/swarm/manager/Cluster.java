@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Digests;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -29,27 +30,31 @@ public final class Cluster {
 
     private Cluster() {}
 
-    /** Returns the swarm's ID from the state. */
-    public static Optional<String> id(ReadContext context) {
-        return Values.textOf(context.outputs(ADDRESS), ID);
+    /** The observed values of the swarm that decide which steps a plan has. */
+    public record ObservedSwarm(boolean autolock, Optional<String> onlyManager, boolean abandoned) {
+        private static final SpecReader<ObservedSwarm> READER = SpecReader.of(ObservedSwarm.class);
+
+        public static ObservedSwarm of(Entries values) {
+            return READER.read(values);
+        }
     }
 
-    /** Returns the digest of the swarm's certificate authority from the state. */
-    public static Optional<String> caDigest(ReadContext context) {
-        return Values.textOf(context.outputs(ADDRESS), CA_DIGEST);
+    /** Returns the swarm's ID from the state. */
+    public static Optional<String> id(ReadContext context) {
+        return SwarmOutputs.stored(context).clusterId();
     }
 
     /** Returns the host on which the observed swarm was initialized. */
     public static Optional<Address> initializedOn(PlanContext context) {
         return context.observed(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
-                ? Values.textOf(outputs, FIRST_MANAGER).map(Address::parse)
+                ? SwarmOutputs.of(outputs).initializedOn()
                 : Optional.empty();
     }
 
     /** Returns the host of the observed swarm's only manager, or the one on which it was initialized if it has several. */
     public static Optional<Address> principalManager(PlanContext context) {
         return context.observed(ADDRESS) instanceof Observed.Present(Entries values, Entries _)
-                ? Values.textOf(values, ONLY_MANAGER).map(Address::parse).or(() -> initializedOn(context))
+                ? ObservedSwarm.of(values).onlyManager().map(Address::parse).or(() -> initializedOn(context))
                 : Optional.empty();
     }
 

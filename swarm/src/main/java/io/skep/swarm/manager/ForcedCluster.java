@@ -10,6 +10,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,7 +47,8 @@ public final class ForcedCluster {
             throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, host);
         Membership before = Membership.of(engine);
-        if (!before.isOnlyManager() || !MovedAddress.hasLostAddress(context, host, before, context.resolve(nodeSpec))) {
+        if (!before.isOnlyManager()
+                || !AdvertiseAddress.hasLostAddress(context, host, before, context.resolve(nodeSpec))) {
             return;
         }
         if (before.cluster().isAutolocked()) {
@@ -76,19 +78,10 @@ public final class ForcedCluster {
 
     /** Returns the part of the swarm's stored spec that the request needs. */
     public static Entries immutableSettings(Entries spec) {
-        return Entries.NONE
-                .with("default_addr_pool", spec.get("default_addr_pool"))
-                .with("subnet_size", spec.get("subnet_size"))
-                .with("data_path_port", spec.get("data_path_port"));
-    }
-
-    /** Returns only the address attributes of a node's spec. */
-    public static Entries addressAttributes(Entries nodeSpec) {
-        return NodeAddresses.addressAttributes(nodeSpec);
-    }
-
-    /** Returns the outputs to store for the recovered swarm. */
-    public static Entries outputs(Membership membership, Address host) {
-        return Cluster.outputs(membership, host);
+        Entries settings = Entries.NONE;
+        for (String name : List.of("default_addr_pool", "subnet_size", "data_path_port")) {
+            settings = settings.with(name, spec.get(name));
+        }
+        return settings;
     }
 }

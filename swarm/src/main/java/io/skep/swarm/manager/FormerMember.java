@@ -6,11 +6,9 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Detects a host that has this swarm's ID but is no longer one of its nodes, because a recovery or a restore continued
@@ -33,13 +31,13 @@ public final class FormerMember {
             return identity;
         }
         String id = identity.get().nodeId();
-        Optional<ObjectNode> entry = manager.engine().find(ApiPath.to("/nodes", id));
+        Optional<NodeView> entry = manager.engine().findNode(id);
         // The state may have the restored machine under its previous name too. That machine has the entry's address.
-        boolean restoredElsewhere = Values.textOf(context.outputs(node), FORMER_ID)
-                        .equals(Optional.of(id))
-                && !manager.membership().address().equals(membership.address())
-                && entry.filter(found -> found.at("/Status/Addr").asString("").equals(membership.address()))
-                        .isEmpty();
+        boolean restoredElsewhere =
+                NodeOutputs.stored(context, node).formerNodeId().equals(Optional.of(id))
+                        && !manager.membership().address().equals(membership.address())
+                        && entry.filter(found -> found.address().equals(membership.address()))
+                                .isEmpty();
         return entry.isEmpty() || restoredElsewhere ? identity : Optional.empty();
     }
 
@@ -54,9 +52,9 @@ public final class FormerMember {
         }
         EngineApi engine = HostEngines.api(context, node);
         if (identity.get().isManager()) {
-            keepRaftLog(context, node, DataRoot.of(engine), identity.get().nodeId());
+            keepRaftLog(context, node, engine.info().dataRoot(), identity.get().nodeId());
         }
-        engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
+        engine.leaveSwarm(true);
         return true;
     }
 

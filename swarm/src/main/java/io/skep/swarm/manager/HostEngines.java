@@ -22,6 +22,10 @@ public final class HostEngines {
         return new EngineReader(address.label(), context.connectReadOnly(address.host()));
     }
 
+    public static String dataRoot(ReadContext context, Address address) throws RemoteException, InterruptedException {
+        return reader(context, address).info().dataRoot();
+    }
+
     /** Returns a client that can modify the engine. */
     public static EngineApi api(ApplyContext context, Address address) throws RemoteException, InterruptedException {
         return new EngineApi(address.label(), context.connect(address.host()));

@@ -4,9 +4,12 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Finds the host that the user named, by its address, its label or its {@code name} attribute. */
 public final class HostLookup {
@@ -42,5 +45,24 @@ public final class HostLookup {
                     + matches.getFirst() + "'");
         }
         return matches.stream().findFirst();
+    }
+
+    /**
+     * Returns the addresses of the named hosts.
+     *
+     * @throws UserError if a host is not in the state; the message suggests one that is, or lists them
+     */
+    public static SortedSet<Address> resolve(ReadContext context, Collection<String> names) {
+        List<String> available = context.outputs(Kinds.HOST).keySet().stream()
+                .map(Address::label)
+                .toList();
+        SortedSet<Address> hosts = new TreeSet<>();
+        for (String name : names) {
+            hosts.add(find(context, name)
+                    .orElseThrow(() -> new UserError("Host " + name + " is not in the state. "
+                            + NameSuggester.hint(name, available)
+                                    .orElse("Available hosts: " + String.join(", ", available) + "."))));
+        }
+        return hosts;
     }
 }

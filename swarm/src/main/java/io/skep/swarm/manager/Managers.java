@@ -119,8 +119,8 @@ public final class Managers {
         };
     }
 
-    /** Returns the given host as a search result if it is a manager that serves requests. If not, {@link #find} says why. */
-    public static Optional<SearchResult> reach(ReadContext context, Address host) throws InterruptedException {
+    /** Returns the given host if it is a manager that serves requests. If not, {@link #find} says why. */
+    public static Optional<SearchResult.Reached> reach(ReadContext context, Address host) throws InterruptedException {
         try {
             EngineReader engine = HostEngines.reader(context, host);
             Membership membership = Membership.of(engine);
@@ -155,6 +155,21 @@ public final class Managers {
         return result;
     }
 
+    /** Returns a manager that responds, or empty if there is no swarm. Fails if there may be one but no manager responds. */
+    public static Optional<SearchResult.Reached> require(ReadContext context)
+            throws RemoteException, InterruptedException {
+        return switch (find(context)) {
+            case SearchResult.NoSwarm() -> Optional.empty();
+            case SearchResult.Unavailable unavailable -> throw unavailable.error();
+            case SearchResult.Reached reached -> Optional.of(reached);
+        };
+    }
+
+    /** Returns whether the swarm certainly does not exist. */
+    public static boolean hasNoSwarm(ReadContext context) throws InterruptedException {
+        return find(context) instanceof SearchResult.NoSwarm;
+    }
+
     /** Searches for a manager that responds, without retrying. */
     public static SearchResult find(ReadContext context) throws InterruptedException {
         List<String> failures = new ArrayList<>();
@@ -185,10 +200,10 @@ public final class Managers {
                         .forEach(hosts::add);
                 anyLocked |= isAuthoritative && membership.isLocked();
                 if (isAuthoritative && membership.isBroken()) {
-                    brokenDataRoots.put(host, DataRoot.of(engine));
+                    brokenDataRoots.put(host, engine.info().dataRoot());
                 }
                 if (isAuthoritative && membership.isLeaderless()) {
-                    if (MovedAddress.hasLostAddress(context, host, membership, Entries.NONE)) {
+                    if (AdvertiseAddress.hasLostAddress(context, host, membership, Entries.NONE)) {
                         movedHosts.add(host);
                     }
                     leaderlessHosts.add(host);
@@ -322,7 +337,7 @@ public final class Managers {
 
     private static NavigableSet<Address> candidateHosts(ReadContext context, NavigableSet<Address> stored) {
         TreeSet<Address> hosts = new TreeSet<>(stored);
-        (hosts.isEmpty() ? initializedOn(context) : restoredOn(context)).ifPresent(hosts::add);
+        (hosts.isEmpty() ? SwarmOutputs.stored(context).initializedOn() : restoredOn(context)).ifPresent(hosts::add);
         return hosts;
     }
 
@@ -332,13 +347,13 @@ public final class Managers {
                 ? List.of()
                 : demoted.managers().stream()
                         .flatMap(address -> context.findByOutput(Kinds.NODE, "address", address).stream())
-                        .map(node -> node.host())
+                        .map(Address::host)
                         .toList();
     }
 
     private static NavigableSet<Address> storedManagers(ReadContext context) {
         TreeSet<Address> hosts = new TreeSet<>();
-        context.findByOutput(Kinds.NODE, "role", "manager").forEach(node -> hosts.add(node.host()));
+        NodeOutputs.storedManagers(context).forEach(node -> hosts.add(node.host()));
         return hosts;
     }
 
@@ -347,14 +362,10 @@ public final class Managers {
      * its failure to respond proves nothing about the swarm.
      */
     private static Optional<Address> restoredOn(ReadContext context) {
-        return initializedOn(context)
+        return SwarmOutputs.stored(context)
+                .initializedOn()
                 .filter(host -> context.outputs(host.node()).entries().isEmpty())
                 .filter(host -> !context.outputs(host).entries().isEmpty());
-    }
-
-    private static Optional<Address> initializedOn(ReadContext context) {
-        return Values.textOf(context.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
-                .map(Address::parse);
     }
 
     private static Optional<String> unusableReason(ReadContext context, Address host, Membership membership) {

@@ -1,10 +1,16 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.SwarmView;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -35,6 +41,7 @@ public record Membership(
     public static final String ACTIVE = "active";
     public static final String PENDING = "pending";
     public static final String LOCKED = "locked";
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(90);
 
     /** Reads the membership from an engine. */
     public static Membership of(EngineReader engine) throws RemoteException, InterruptedException {
@@ -70,6 +77,11 @@ public record Membership(
 
     private static String withoutPort(String address) {
         return PORT.matcher(address).replaceFirst("");
+    }
+
+    /** Returns the state for messages, followed by the engine's error if it reports one. */
+    public String describeState() {
+        return error.isEmpty() ? state : state + ": " + error;
     }
 
     public boolean isInactive() {
@@ -114,5 +126,31 @@ public record Membership(
 
     public boolean isActive() {
         return state.equals(ACTIVE);
+    }
+
+    /**
+     * Reads the membership of a host that skep is about to make leave. Waits for a host that was running when the plan was
+     * created, because no later step makes a skipped host leave. If it does not respond, says so and returns empty.
+     */
+    public static Optional<Membership> beforeLeaving(ApplyContext context, Address host) throws InterruptedException {
+        Duration timeout = isExpectedToRespond(context, host) ? RECONNECT_TIMEOUT : Duration.ZERO;
+        try {
+            return Optional.of(context.poll(
+                    timeout,
+                    host.label() + ": the host did not respond",
+                    () -> Optional.of(of(HostEngines.reader(context, host)))));
+        } catch (RemoteException e) {
+            context.progress(
+                    host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isExpectedToRespond(ApplyContext context, Address host) {
+        boolean engineStopped = context.observed(host.engine()) instanceof Observed.Present engine
+                && !NodeEngine.of(engine.values()).running();
+        return context.observed(host) instanceof Observed.Present
+                && !context.observed(host).isStopped()
+                && !engineStopped;
     }
 }

@@ -5,7 +5,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,9 +36,10 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
      */
     public static NodeAddresses resolve(ReadContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        Optional<String> listen = Values.textOf(nodeSpec, LISTEN);
-        Optional<String> dataPath = Values.textOf(nodeSpec, DATA_PATH);
-        String advertise = AdvertiseAddress.resolve(context, host, nodeSpec);
+        NodeSpec spec = NodeSpec.of(nodeSpec);
+        Optional<String> listen = spec.listenAddr();
+        Optional<String> dataPath = spec.dataPathAddr();
+        String advertise = AdvertiseAddress.resolve(context, host, spec.advertiseAddr());
         if (listen.isEmpty() && dataPath.isEmpty()) {
             return new NodeAddresses(DEFAULT_LISTEN_ADDRESS, advertise, Optional.empty());
         }

@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +47,7 @@ public record NodeIdentity(String clusterId, String nodeId, boolean isManager) {
     /** Returns whether the machine behind a connection is the node that the state has for this host. */
     public static boolean isStoredNode(ReadContext context, Address host, ReadOnlyConnection machine)
             throws RemoteException, InterruptedException {
-        String storedId = Values.textOf(context.outputs(host.node()), "node_id").orElse("");
+        String storedId = NodeOutputs.stored(context, host.node()).nodeId().orElse("");
         if (read(host, machine)
                 .filter(identity -> identity.nodeId.equals(storedId))
                 .isPresent()) {

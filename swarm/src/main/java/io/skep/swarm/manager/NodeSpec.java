@@ -84,6 +84,11 @@ public record NodeSpec(
         return role.equals(MANAGER);
     }
 
+    /** Returns whether the node sets any of the addresses with which it joins. */
+    public boolean hasAddress() {
+        return advertiseAddr.isPresent() || listenAddr.isPresent() || dataPathAddr.isPresent();
+    }
+
     public boolean isActive() {
         return availability.equals("active");
     }

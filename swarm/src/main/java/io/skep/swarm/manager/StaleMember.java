@@ -3,15 +3,12 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Detects a host with a stale swarm membership: while the host was unreachable, its swarm was dissolved or removed the
@@ -71,23 +68,20 @@ public final class StaleMember {
         return clusterId.isPresent()
                 && !membership.nodeId().isEmpty()
                 && Managers.find(context) instanceof Managers.SearchResult.Reached reached
-                && reached.engine()
-                        .find(ApiPath.to("/nodes", membership.nodeId()))
-                        .isPresent();
+                && reached.engine().findNode(membership.nodeId()).isPresent();
     }
 
     private static Optional<Address> findHost(ReadContext context, String address) {
-        return context.outputs(Kinds.HOST).entrySet().stream()
-                .filter(host ->
-                        addresses(context, host.getKey(), host.getValue()).contains(address))
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    private static Set<String> addresses(ReadContext context, Address host, Entries outputs) {
-        return Set.copyOf(List.of(
-                Values.textOf(outputs, "address").orElse(""),
-                Values.textOf(outputs, "private_address").orElse(""),
-                Values.textOf(context.outputs(host.node()), "address").orElse("")));
+        for (Address host : context.outputs(Kinds.HOST).keySet()) {
+            HostOutputs outputs = HostOutputs.of(context.outputs(host));
+            if (Stream.of(
+                            outputs.address(),
+                            outputs.privateAddress(),
+                            NodeOutputs.stored(context, host.node()).address())
+                    .anyMatch(known -> known.orElse("").equals(address))) {
+                return Optional.of(host);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -1,7 +1,9 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,5 +56,23 @@ public final class SwarmDirectory {
         dataRoots.forEach((host, dataRoot) -> steps.add(setAside(host, dataRoot)));
         steps.add(NextStep.skep("apply"));
         return steps;
+    }
+
+    /** Returns the steps after which a host in another swarm is free to join this state's. None erases that swarm. */
+    public static List<NextStep> stepsToLeave(ReadContext context, Address host, Membership membership)
+            throws RemoteException, InterruptedException {
+        // A manager that is locked, broken or still starting does not report that it is one.
+        if (membership.isActive() && !membership.isManager()) {
+            return List.of(
+                    NextStep.manual("If " + host.label()
+                            + " must stay a worker of that swarm, remove it from the topology instead."),
+                    new NextStep.RunOnHost(host.label(), "docker swarm leave"));
+        }
+        return List.of(
+                NextStep.manual(
+                        host.label()
+                                + " may hold the only copy of that swarm. To keep the swarm, manage it with `skep adopt`,"
+                                + " or with `skep recover` if its state was lost. Continue only to stop it there and set its data aside."),
+                setAside(host, HostEngines.dataRoot(context, host)));
     }
 }

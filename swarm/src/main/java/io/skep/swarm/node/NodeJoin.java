@@ -7,11 +7,13 @@ import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.JoinNode;
@@ -65,7 +67,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         boolean replaced = context.change(address) instanceof Change.Replace;
         Hooks hooks = Hooks.of(context);
         steps.addAll(hooks.steps(HookEvent.AFTER_JOIN, address, replaced ? RunHook.REPLACE : RunHook.CREATE));
-        if (replaced && !NodeUpdate.hasAvailability(desired, "drain")) {
+        if (replaced && !NodeSpec.of(desired).isDrained()) {
             steps.addAll(hooks.steps(HookEvent.AFTER_RETURN, address, RunHook.REPLACE));
         }
         return steps;
@@ -86,7 +88,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
     private boolean mayBeLocked() {
         return Autolock.mayBeEnabled(context)
                 && resumedOutputs().isPresent()
-                && NodeType.isManager(desired)
+                && NodeSpec.of(desired).isManager()
                 && !(context.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
@@ -112,9 +114,9 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns whether an interrupted run joined the host as a manager, although it should now be a worker. */
     private boolean wasJoinedAsManager() {
-        return !NodeType.isManager(desired)
+        return !NodeSpec.of(desired).isManager()
                 && context.observed(address) instanceof Observed.Present observed
-                && NodeType.isManager(observed.values());
+                && NodeSpec.of(observed.values()).isManager();
     }
 
     /**
@@ -134,24 +136,23 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns the first node that the plan joins. Managers join before workers. */
     private Optional<Address> firstToJoin() {
-        return context.desiredAddresses("node").stream()
-                .filter(node ->
-                        context.change(node) instanceof Change.Create || context.change(node) instanceof Change.Replace)
+        return context.desiredAddresses(Kinds.NODE).stream()
+                .filter(node -> joins(context, node))
                 .min(Comparator.comparing((Address node) ->
-                                context.spec(node).filter(NodeType::isManager).isEmpty())
+                                !NodeSpec.desired(context, node).isManager())
                         .thenComparing(Comparator.naturalOrder()));
     }
 
     /** Returns the step that rotates the join tokens if this node joins last and the swarm's spec requests it. */
     private List<Step> stepsAfterLastJoin() {
-        boolean rotationRequested = context.spec(Cluster.ADDRESS)
-                .flatMap(swarm -> Values.boolOf(swarm, "rotate_after_join"))
-                .orElse(false);
-        boolean joinsLast = rotationRequested
-                && context.desiredAddresses("node").tailSet(address).stream()
-                        .filter(other -> !other.equals(address))
-                        .map(context::change)
-                        .noneMatch(change -> change instanceof Change.Create || change instanceof Change.Replace);
+
+        boolean joinsLast = SwarmSpec.desired(context).rotateAfterJoin()
+                && context.desiredAddresses(Kinds.NODE).tailSet(address).stream()
+                        .noneMatch(other -> !other.equals(address) && joins(context, other));
         return joinsLast ? List.of(new RotateJoinTokens(address)) : List.of();
+    }
+
+    static boolean joins(PlanContext context, Address node) {
+        return context.change(node) instanceof Change.Create || context.change(node) instanceof Change.Replace;
     }
 }

@@ -9,15 +9,18 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.ForeignSwarm;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.MovedAddress;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
+import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.StaleAddress;
 import io.skep.swarm.node.model.ManualDrain;
@@ -43,7 +46,7 @@ final class NodeRefresher {
     static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address node = target.address();
         LocalView localView = readLocalView(context, node);
-        Optional<String> storedId = NodeDocument.id(target.outputs());
+        Optional<String> storedId = NodeOutputs.of(target.outputs()).nodeId();
         Optional<Managers.SearchResult.Reached> remembered = Managers.remembered(context);
         if (remembered.isPresent() && storedId.isPresent()) {
             try {
@@ -53,29 +56,22 @@ final class NodeRefresher {
                 context.cache().invalidate(remembered.get());
             }
         }
-        return switch (Managers.findForRefresh(context)) {
-            case Managers.SearchResult.Reached reached -> {
-                try {
-                    yield storedId.isPresent()
+        try {
+            return switch (Managers.findForRefresh(context)) {
+                case Managers.SearchResult.Reached reached ->
+                    storedId.isPresent()
                             ? refreshStored(
                                     Managers.remember(context, reached), context, target, storedId.get(), localView)
                             : discover(context, reached, target, localView);
-                } catch (RemoteException e) {
-                    yield new Observed.Unreachable(ErrorText.of(e));
-                }
-            }
-            case Managers.SearchResult.NoSwarm() -> {
-                try {
-                    yield observeWithoutSwarm(context, node, localView, storedId);
-                } catch (RemoteException e) {
-                    yield new Observed.Unreachable(ErrorText.of(e));
-                }
-            }
-            case Managers.SearchResult.Unavailable unavailable ->
-                storedId.isEmpty() && localView instanceof LocalView.NoEngine
-                        ? new Observed.Absent()
-                        : unavailable.observed();
-        };
+                case Managers.SearchResult.NoSwarm() -> observeWithoutSwarm(context, node, localView, storedId);
+                case Managers.SearchResult.Unavailable unavailable ->
+                    storedId.isEmpty() && localView instanceof LocalView.NoEngine
+                            ? new Observed.Absent()
+                            : unavailable.observed();
+            };
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e));
+        }
     }
 
     private static Observed refreshStored(
@@ -85,7 +81,7 @@ final class NodeRefresher {
             String id,
             LocalView localView)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.engine().find(NodeDocument.path(id));
+        Optional<NodeView> entry = manager.engine().findNode(id);
         if (entry.isEmpty()) {
             return observeRemoved(target, id, localView);
         }
@@ -132,13 +128,13 @@ final class NodeRefresher {
 
     private static Observed observeFormerMember(RefreshTarget target, Membership membership) {
         ObjectNode entry = EngineJson.object();
-        entry.putObject("Spec").put("Role", "worker");
-        Entries values = NodeDocument.observedValues(entry, false, false, target);
+        entry.putObject("Spec").put("Role", NodeSpec.WORKER);
+        Entries values = NodeDocument.observedValues(new NodeView(entry), false, false, target);
         return new Observed.Present(
                 membership.isManager() && !membership.isLeaderless()
                         ? values.with(NodeDocument.SECOND_SWARM, Values.bool(true))
                         : values,
-                target.outputs().with("role", Values.text("worker")));
+                target.outputs().with("role", Values.text(NodeSpec.WORKER)));
     }
 
     /**
@@ -149,14 +145,15 @@ final class NodeRefresher {
         boolean inNoSwarm = localView instanceof LocalView.NoEngine
                 || (localView instanceof LocalView.Reported(Membership membership) && membership.isInactive());
         return inNoSwarm
-                && Values.textOf(context.outputs(Cluster.ADDRESS), Cluster.FIRST_MANAGER)
-                        .map(host -> Address.parse(host).node())
+                && SwarmOutputs.stored(context)
+                        .initializedOn()
+                        .map(Address::node)
                         .filter(restored -> !restored.equals(node))
                         .flatMap(restored -> NodeDocument.storedId(context, restored))
                         .equals(Optional.of(id));
     }
 
-    private static Entries withStaleAddress(Entries values, ObjectNode entry, LocalView localView) {
+    private static Entries withStaleAddress(Entries values, NodeView entry, LocalView localView) {
         Optional<String> staleAddress = localView instanceof LocalView.Reported(Membership membership)
                 ? StaleAddress.detect(entry, membership)
                 : Optional.empty();
@@ -169,7 +166,7 @@ final class NodeRefresher {
     private static boolean hasMoved(ReadContext context, RefreshTarget target, LocalView localView)
             throws RemoteException, InterruptedException {
         return localView instanceof LocalView.Reported(Membership membership)
-                && MovedAddress.hasMoved(context, target.address().host(), membership, target.spec());
+                && AdvertiseAddress.hasMoved(context, target.address().host(), membership, target.spec());
     }
 
     /** Refreshes a node whose ID is not in the state. An interrupted join is detected from the host's own view. */
@@ -193,14 +190,14 @@ final class NodeRefresher {
                 }
                 // A host that has its former ID but is no former member is the restored machine under its previous
                 // name.
-                boolean hasFormerId = Values.textOf(target.outputs(), FormerMember.FORMER_ID)
-                        .equals(Optional.of(membership.nodeId()));
+                boolean hasFormerId =
+                        NodeOutputs.of(target.outputs()).formerNodeId().equals(Optional.of(membership.nodeId()));
                 if (former.isPresent() || hasFormerId || membership.isInactive() || membership.isJoinIncomplete()) {
                     yield new Observed.Absent();
                 }
-                Optional<ObjectNode> entry = membership.nodeId().isEmpty()
+                Optional<NodeView> entry = membership.nodeId().isEmpty()
                         ? Optional.empty()
-                        : reached.engine().find(NodeDocument.path(membership.nodeId()));
+                        : reached.engine().findNode(membership.nodeId());
                 Optional<String> clusterId = Optional.of(reached.membership().clusterId());
                 if (entry.isPresent()) {
                     yield observeMember(entry.get(), target, localView);
@@ -231,31 +228,29 @@ final class NodeRefresher {
         };
     }
 
-    private static Observed observeMember(ObjectNode entry, RefreshTarget target, LocalView localView) {
+    private static Observed observeMember(NodeView entry, RefreshTarget target, LocalView localView) {
         return new Observed.Present(
                 withStaleAddress(NodeDocument.observedValues(entry, true, false, target), entry, localView),
                 NodeDocument.outputs(entry));
     }
 
-    private static boolean isSameNode(LocalView localView, String id, ObjectNode entry) {
+    private static boolean isSameNode(LocalView localView, String id, NodeView entry) {
         return switch (localView) {
             case LocalView.NoEngine() -> false;
             // A host that does not respond proves nothing.
             case LocalView.Unreachable _ -> true;
             // An engine that is still starting cannot report its node ID, but the managers still list it as ready.
             case LocalView.Reported(Membership membership) ->
-                membership.nodeId().equals(id)
-                        || (membership.isNodeIdUnknown()
-                                && NodeDocument.state(entry).equals("ready"));
+                membership.nodeId().equals(id) || (membership.isNodeIdUnknown() && entry.isReady());
         };
     }
 
     private static Observed observeForeign(ReadContext context, Address node, Membership membership)
             throws RemoteException, InterruptedException {
-        String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
+
         return new Observed.Foreign(
-                node.label() + " is in a swarm that skep did not create (" + membership.state() + detail + ")",
-                ForeignSwarm.nextSteps(context, node, membership));
+                node.label() + " is in a swarm that skep did not create (" + membership.describeState() + ")",
+                SwarmDirectory.stepsToLeave(context, node, membership));
     }
 
     private static LocalView readLocalView(ReadContext context, Address node) throws InterruptedException {

@@ -31,6 +31,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
@@ -138,7 +139,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     public static Resource resource(Address host, Entries body, String location) {
         TreeSet<Address> dependencies = new TreeSet<>(List.of(host, host.engine(), Cluster.ADDRESS));
         Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
-        if (Values.boolOf(body, NodeDocument.EXCLUSIVE).orElse(false)) {
+        if (NodeSpec.of(body).exclusive()) {
             spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
         return new Resource(host.node(), spec, dependencies, location);
@@ -149,18 +150,14 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      * swarm's autolock setting.
      */
     public static Resource requireUnlocked(Resource node) {
-        return isManager(node.spec())
-                ? new Resource(
-                        node.address(),
-                        node.spec().with(NodeDocument.LOCKED, Values.bool(false)),
-                        node.dependencies(),
-                        node.location())
+        return NodeSpec.of(node.spec()).isManager()
+                ? node.withSpec(node.spec().with(NodeDocument.LOCKED, Values.bool(false)))
                 : node;
     }
 
     @Override
     public String kind() {
-        return "node";
+        return Kinds.NODE;
     }
 
     @Override
@@ -194,12 +191,14 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
         Observed observed = read(context, target);
-        return Optional.of(
-                observed instanceof Observed.Present(Entries _, Entries outputs)
-                                && !NodeDocument.hasIdOrHostname(outputs, id)
-                        ? new Observed.Foreign("the host's node ID is "
-                                + NodeDocument.id(outputs).orElse("?"))
-                        : observed);
+        if (observed instanceof Observed.Present present) {
+            NodeOutputs node = NodeOutputs.of(present.outputs());
+            if (!node.hasId(id) && !node.hostname().equals(Optional.of(id))) {
+                return Optional.of(new Observed.Foreign(
+                        "the host's node ID is " + node.nodeId().orElse("?")));
+            }
+        }
+        return Optional.of(observed);
     }
 
     @Override
@@ -213,8 +212,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
-        boolean engineChanged =
-                dependency.address().kind().equals(EngineOutage.ENGINE) && EngineOutage.mayRestart(dependency);
+        boolean engineChanged = dependency.address().is(Kinds.ENGINE) && EngineOutage.mayRestart(dependency);
         Optional<String> outage = EngineOutage.describe(dependency);
         if (outage.isEmpty() && !(engineChanged && NodeDocument.mayBeLocked(desired))) {
             return List.of();
@@ -244,7 +242,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     /** Apart from its images, a node depends only on its host, its engine and the swarm. */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return dependency.kind().equals("node_images") ? Coupling.SURVIVES : Coupling.REPLACED;
+        return dependency.is(NodeImagesType.KIND) ? Coupling.SURVIVES : Coupling.REPLACED;
     }
 
     @Override
@@ -267,7 +265,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {
         String swarmFate = hasDesiredManager(context) ? DemoteNode.SWARM_STAYS : DemoteNode.SWARM_ENDS;
         List<Step> steps = new ArrayList<>();
-        if (isManager(before)) {
+        if (NodeSpec.of(before).isManager()) {
             steps.add(new DemoteNode(address, swarmFate));
         }
         String reason = context.change(address) instanceof Change.Replace ? RunHook.REPLACE : RunHook.REMOVE;
@@ -280,12 +278,8 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     /** Returns whether the topology declares any manager. If it does not, this plan dissolves the swarm. */
     public static boolean hasDesiredManager(PlanContext context) {
-        return context.desiredAddresses("node").stream()
-                .anyMatch(node -> context.spec(node).filter(NodeType::isManager).isPresent());
-    }
-
-    static boolean isManager(Entries spec) {
-        return Values.textOf(spec, "role").filter(NodeDocument.MANAGER::equals).isPresent();
+        return context.desiredAddresses(Kinds.NODE).stream()
+                .anyMatch(node -> NodeSpec.desired(context, node).isManager());
     }
 
     @Override

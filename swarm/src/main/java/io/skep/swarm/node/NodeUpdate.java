@@ -7,13 +7,14 @@ import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.UpgradePolicy;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.SnapshotServices;
@@ -40,7 +41,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
      * not in the state, no other manager can exist by then, so the demotion comes later.
      */
     static boolean isDemotedBeforeEngineChange(Address address, PlanContext context) {
-        return !(context.change(address.as(EngineOutage.ENGINE)) instanceof Change.NoOp)
+        return !(context.change(address.engine()) instanceof Change.NoOp)
                 && !(context.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
@@ -56,13 +57,13 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                     : List.of();
         }
         List<Step> steps = new ArrayList<>();
-        if (dependency.address().kind().equals(EngineOutage.ENGINE)) {
+        if (dependency.address().is(Kinds.ENGINE)) {
             // Once the node is a worker, its engine can restart without affecting the quorum.
             if (isDemotion()) {
                 if (isDemotedBeforeEngineChange(address, context)) {
                     steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
                 }
-            } else if (notInState && NodeType.isManager(change.before())) {
+            } else if (notInState && NodeSpec.of(change.before()).isManager()) {
                 // Store this manager's node ID now. Other managers may be removed before this engine changes, and those
                 // requests must go through this one.
                 steps.add(new IdentifyNode(address));
@@ -72,7 +73,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
             steps.add(new SnapshotServices(address));
             steps.addAll(unlockKeyCheck());
             steps.addAll(hooks(HookEvent.BEFORE_DRAIN, RunHook.RESTART));
-            steps.add(new DrainForUpgrade(address, UpgradePolicy.of(context).surge()));
+            steps.add(new DrainForUpgrade(
+                    address, SwarmSpec.desired(context).upgrade().surge()));
         } else if (reloadsWithAutolock(dependency)) {
             // If the engine fails to reload its new settings, it is restarted, which locks a manager.
             steps.addAll(unlockKeyCheck());
@@ -101,8 +103,8 @@ record NodeUpdate(Change.Update change, PlanContext context) {
      */
     private boolean startsOutage(Change dependency) {
         return EngineOutage.describe(dependency).isPresent()
-                && (dependency.address().kind().equals(EngineOutage.HOST)
-                        || EngineOutage.describe(context.change(change.address().as(EngineOutage.HOST)))
+                && (dependency.address().is(Kinds.HOST)
+                        || EngineOutage.describe(context.change(change.address().host()))
                                 .isEmpty());
     }
 
@@ -122,21 +124,20 @@ record NodeUpdate(Change.Update change, PlanContext context) {
         if (needsEngineCheck()) {
             steps.addAll(engineChecks);
         }
-        String role = Values.textOf(after, "role").orElse("");
-        if (role.equals(NodeDocument.MANAGER)
-                && !Values.textOf(change.before(), "role").orElse(role).equals(role)) {
+        NodeSpec before = NodeSpec.of(change.before());
+        if (NodeSpec.of(after).isManager() && before.role().equals(NodeSpec.WORKER)) {
             steps.add(new PromoteNode(address));
         } else if (isDemotion() && !isDemotedBeforeEngineChange(address, context)) {
             steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
-        if (hasAvailability(after, "drain") && !hasAvailability(change.before(), "drain")) {
+        if (NodeSpec.of(after).isDrained() && !before.isDrained()) {
             steps.addAll(hooks(HookEvent.BEFORE_DRAIN, RunHook.AVAILABILITY));
         }
         steps.add(new ApplyNodeSettings(address, after, OwnerLabels.removedLabels(change.differences())));
         if (needsUpgradeCheck() || mayOweReturnHooks()) {
             steps.add(upgradeCheck(address, context));
             steps.addAll(returnHooks(RunHook.RESTART));
-        } else if (hasAvailability(change.before(), "drain")) {
+        } else if (before.isDrained()) {
             steps.addAll(returnHooks(RunHook.AVAILABILITY));
         }
         return steps;
@@ -147,7 +148,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
     }
 
     private List<Step> returnHooks(String reason) {
-        return hasAvailability(change.after(), "drain") ? List.of() : hooks(HookEvent.AFTER_RETURN, reason);
+        return NodeSpec.of(change.after()).isDrained() ? List.of() : hooks(HookEvent.AFTER_RETURN, reason);
     }
 
     /**
@@ -159,13 +160,9 @@ record NodeUpdate(Change.Update change, PlanContext context) {
                 && !returnHooks(RunHook.RESTART).isEmpty();
     }
 
-    static boolean hasAvailability(Entries spec, String availability) {
-        return Values.textOf(spec, "availability").filter(availability::equals).isPresent();
-    }
-
     /** Returns the step that checks the node at the end of an outage. */
     static Step upgradeCheck(Address address, PlanContext context) {
-        return new CheckUpgraded(address, UpgradePolicy.of(context).observe());
+        return new CheckUpgraded(address, SwarmSpec.desired(context).upgrade().observe());
     }
 
     /**
@@ -186,26 +183,26 @@ record NodeUpdate(Change.Update change, PlanContext context) {
      */
     private boolean needsEngineCheck() {
         Address address = change.address();
-        return EngineOutage.describe(context.change(address.as(EngineOutage.HOST)))
-                        .isPresent()
+        return EngineOutage.describe(context.change(address.host())).isPresent()
                 || (needsUpgradeCheck() && !EngineOutage.isPlanned(context, address));
     }
 
     /** Returns whether the node is locked, or may be after its engine or host has been changed. */
     private boolean mayBeLocked() {
         return hasDifference(NodeDocument.LOCKED)
-                || (locksOnRestart() && (hasDifference(EngineOutage.ENGINE) || hasDifference(EngineOutage.HOST)));
+                || (locksOnRestart() && (hasDifference(Kinds.ENGINE) || hasDifference(Kinds.HOST)));
     }
 
     /** Returns whether the node is a manager of an autolocked swarm at the time its engine is changed. */
     private boolean locksOnRestart() {
         return Autolock.mayBeEnabled(context)
-                && NodeType.isManager(change.before())
+                && NodeSpec.of(change.before()).isManager()
                 && !(isDemotion() && isDemotedBeforeEngineChange(change.address(), context));
     }
 
     private boolean isDemotion() {
-        return NodeType.isManager(change.before()) && !NodeType.isManager(change.after());
+        return NodeSpec.of(change.before()).isManager()
+                && !NodeSpec.of(change.after()).isManager();
     }
 
     private boolean hasDifference(String path) {

@@ -13,19 +13,21 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.MovedAddress;
+import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.membership.UpdateManagerAddress;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Observes and plans around an only manager whose host has a new address. It cannot rejoin like other nodes, and needs
@@ -33,10 +35,8 @@ import java.util.stream.Collectors;
  */
 public final class OnlyManagerAddress {
 
-    /** The observed value that is true if the manager advertises an address that its host no longer has. */
     private static final String MOVED = "moved";
 
-    /** The observed value that is true if workers look for the manager at its previous address. */
     private static final String CUT_OFF = "workers_cut_off";
 
     private static final Set<String> ADDRESS_ATTRIBUTES = Set.of("advertise_addr", "listen_addr", "data_path_addr");
@@ -47,18 +47,15 @@ public final class OnlyManagerAddress {
     static Entries observe(
             ReadContext context, RefreshTarget target, EngineReader manager, Membership membership, Entries values)
             throws RemoteException, InterruptedException {
-        boolean lost = MovedAddress.hasLostAddress(
+        boolean lost = AdvertiseAddress.hasLostAddress(
                 context, target.address().host(), membership, target.desired().orElse(target.spec()));
         if (!lost && !isStale(values)) {
             return values;
         }
-        Set<String> stored = context.outputs(Kinds.NODE).values().stream()
-                .flatMap(outputs -> NodeDocument.id(outputs).stream())
-                .collect(Collectors.toSet());
-        List<Boolean> workersReady = manager.list(ApiPath.to("/nodes")).stream()
-                .filter(entry -> !NodeDocument.isManager(entry)
-                        && stored.contains(entry.path("ID").asString("")))
-                .map(entry -> NodeDocument.state(entry).equals("ready"))
+        Set<String> stored = NodeOutputs.nodesById(context).keySet();
+        List<Boolean> workersReady = manager.nodes().stream()
+                .filter(entry -> !entry.isManager() && stored.contains(entry.id()))
+                .map(NodeView::isReady)
                 .toList();
         // A worker that is ready proves that the address works, for example through NAT.
         Entries result = lost && !workersReady.contains(true)
@@ -70,12 +67,11 @@ public final class OnlyManagerAddress {
 
     /** Returns the differences of a node. Those in the addresses of a moved only manager are resolved in place. */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
+        ObservedNode node = ObservedNode.of(observed);
         List<Difference> revised = new ArrayList<>();
         differences.forEach(difference -> revised.add(
-                is(observed, MOVED) && ADDRESS_ATTRIBUTES.contains(difference.path())
-                        ? difference.inPlace()
-                        : difference));
-        if (is(observed, CUT_OFF)) {
+                node.moved() && ADDRESS_ATTRIBUTES.contains(difference.path()) ? difference.inPlace() : difference));
+        if (node.workersCutOff()) {
             revised.add(new Difference(
                     NodeDocument.STALE_ADDRESS, observed.get(NodeDocument.STALE_ADDRESS), Value.NOTHING, false));
         }
@@ -84,7 +80,7 @@ public final class OnlyManagerAddress {
 
     /** Returns the step that an update of a node starts with, if it is the only manager and needs its new address. */
     static List<Step> updateSteps(Change.Update change, PlanContext context) {
-        boolean needed = is(change.before(), CUT_OFF)
+        boolean needed = ObservedNode.of(change.before()).workersCutOff()
                 || (isStale(change.before()) && context.isPending(change.address()))
                 || change.differences().stream().map(Difference::path).anyMatch(ADDRESS_ATTRIBUTES::contains);
         return needed ? List.of(step(change.address(), change.address(), context)) : List.of();
@@ -99,10 +95,8 @@ public final class OnlyManagerAddress {
                 .filter(manager -> (context.change(manager) instanceof Change.Update update
                                 && !updateSteps(update, context).isEmpty())
                         || (manager.equals(node)
-                                && context.desiredAddresses("node").stream()
-                                        .map(context::change)
-                                        .anyMatch(change ->
-                                                change instanceof Change.Create || change instanceof Change.Replace)))
+                                && context.desiredAddresses(Kinds.NODE).stream()
+                                        .anyMatch(other -> NodeJoin.joins(context, other))))
                 .isPresent();
     }
 
@@ -110,7 +104,8 @@ public final class OnlyManagerAddress {
     static List<Step> stepsBeforeJoin(Address node, PlanContext context) {
         return staleManager(context)
                 .filter(manager -> context.observed(manager) instanceof Observed.Present(Entries values, Entries _)
-                        && (is(values, MOVED) || is(values, CUT_OFF)))
+                        && (ObservedNode.of(values).moved()
+                                || ObservedNode.of(values).workersCutOff()))
                 .map(manager -> List.of(step(node, manager, context)))
                 .orElse(List.of());
     }
@@ -118,7 +113,7 @@ public final class OnlyManagerAddress {
     /** Returns the manager whose address in the Raft log is not that of its host, after a move or a restore. */
     static Optional<Address> staleManager(PlanContext context) {
         return Cluster.principalManager(context)
-                .map(host -> host.node())
+                .map(Address::node)
                 .filter(node -> context.observed(node) instanceof Observed.Present(Entries values, Entries _)
                         && isStale(values));
     }
@@ -128,14 +123,10 @@ public final class OnlyManagerAddress {
                 node,
                 manager,
                 ForcedCluster.immutableSettings(context.spec(Cluster.ADDRESS).orElse(Entries.NONE)),
-                ForcedCluster.addressAttributes(context.spec(manager).orElse(Entries.NONE)));
+                NodeAddresses.addressAttributes(context.spec(manager).orElse(Entries.NONE)));
     }
 
     private static boolean isStale(Entries values) {
-        return Values.textOf(values, NodeDocument.STALE_ADDRESS).isPresent();
-    }
-
-    private static boolean is(Entries values, String flag) {
-        return Values.boolOf(values, flag).orElse(false);
+        return ObservedNode.of(values).formerAddress().isPresent();
     }
 }

@@ -5,17 +5,16 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.DrainOperations;
 import io.skep.swarm.node.membership.AwaitNode;
 import io.skep.swarm.node.membership.CheckQuorum;
-import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Plans the shutdown of nodes' hosts: decides whether it is safe, and provides the steps that run before and after it.
@@ -43,11 +42,12 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
      * shutdown is safe.
      */
     public Optional<String> refusalReason() {
-        List<ObjectNode> managers =
-                drain.nodes().stream().filter(NodeDocument::isManager).toList();
-        List<ObjectNode> remaining =
-                managers.stream().filter(manager -> !isSelected(manager)).toList();
-        long reachable = remaining.stream().filter(NodeDocument::isReachable).count();
+        List<NodeView> managers =
+                drain.nodes().stream().filter(NodeView::isManager).toList();
+        List<NodeView> remaining = managers.stream()
+                .filter(manager -> !drain.selected().containsValue(manager.id()))
+                .toList();
+        long reachable = remaining.stream().filter(NodeView::isReachable).count();
         boolean losesQuorum = remaining.size() < managers.size() && reachable <= managers.size() / 2;
         // The only manager may be unavailable for the duration of a restart.
         if (losesQuorum && !(restart && remaining.isEmpty())) {
@@ -80,7 +80,7 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
             steps.addAll(DrainOperations.drainSteps(List.of(node), surge, false));
         }
         String id = drain.selected().getOrDefault(node, "");
-        if (drain.nodes().stream().anyMatch(entry -> id(entry).equals(id) && NodeDocument.isManager(entry))) {
+        if (drain.nodes().stream().anyMatch(entry -> entry.id().equals(id) && entry.isManager())) {
             steps.add(new CheckQuorum(node));
         }
         return steps;
@@ -95,15 +95,7 @@ public record ShutdownPlan(DrainOperations drain, List<Address> nodesToDrain, bo
         return activate ? List.of(new AwaitNode(node), new ActivateNode(node)) : List.of(new AwaitNode(node));
     }
 
-    private boolean isSelected(ObjectNode node) {
-        return drain.selected().containsValue(id(node));
-    }
-
     private String selectedNames() {
         return drain.selected().keySet().stream().map(Address::label).collect(Collectors.joining(", "));
-    }
-
-    private static String id(ObjectNode node) {
-        return node.path("ID").asString("");
     }
 }

@@ -12,24 +12,23 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.node.drain.TaskEvacuation;
 import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.LeaveSwarm;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.RemoveService;
-import io.skep.swarm.service.ServiceType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +43,7 @@ import java.util.stream.Collectors;
  * nothing.
  */
 public final class SwarmPreflight {
-    private static final Set<String> HOST_LEVEL_KINDS = Set.of("host", "engine");
+    private static final Set<String> HOST_LEVEL_KINDS = Set.of(Kinds.HOST, Kinds.ENGINE);
 
     private final Plan plan;
     private final ReadContext context;
@@ -73,9 +72,8 @@ public final class SwarmPreflight {
         for (JoinNode join : steps(JoinNode.class)) {
             Address host = join.address().host();
             Entries configured = NodeAddresses.addressAttributes(join.spec());
-            boolean hasConfiguredAddress = configured.entries().keySet().stream()
-                    .anyMatch(key -> Values.textOf(configured, key).isPresent());
-            if (!hasConfiguredAddress
+
+            if (!NodeSpec.of(configured).hasAddress()
                     || !(context.observed(host) instanceof Observed.Present)
                     || !(change(host) instanceof Change.NoOp)) {
                 continue;
@@ -131,9 +129,8 @@ public final class SwarmPreflight {
      * bring the managers back, and an election ends on its own.
      */
     private List<Diagnostic> checkUnavailableManagers(Managers.SearchResult.Unavailable unavailable) {
-        List<Address> managers = context.findByOutput(Kinds.NODE, "role", NodeDocument.MANAGER).stream()
-                .map(node -> node.host())
-                .toList();
+        List<Address> managers =
+                NodeOutputs.storedManagers(context).stream().map(Address::host).toList();
         List<Address> stopped = managers.stream()
                 .filter(host -> context.observed(host).isStopped())
                 .toList();
@@ -162,10 +159,7 @@ public final class SwarmPreflight {
     }
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
-        List<String> unmanaged = manager.list(ApiPath.to("/services")).stream()
-                .filter(service -> !ServiceType.isManaged(context, new SwarmService(service)))
-                .map(service -> service.path("Spec").path("Name").asString("?"))
-                .toList();
+        List<String> unmanaged = LeaveSwarm.unmanagedServices(context, manager);
         return unmanaged.isEmpty()
                 ? List.of()
                 : List.of(Diagnostic.error(

@@ -6,7 +6,9 @@ import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 
 /**
  * A swarm backup file, encrypted in the same way as a state. The header is followed by one record with the metadata and
@@ -33,6 +37,10 @@ public final class BackupFile {
             "swarm/certificates/swarm-node.crt",
             "swarm/certificates/swarm-node.key",
             "swarm/certificates/swarm-root-ca.crt");
+    private static final int BLOCK_SIZE = 512;
+    private static final int NAME_LENGTH = 100;
+    private static final int SIZE_OFFSET = 124;
+    private static final int SIZE_LENGTH = 12;
 
     private final BackupMetadata metadata;
     private final byte[] archive;
@@ -65,7 +73,7 @@ public final class BackupFile {
     public void validate(String name) {
         List<String> entries;
         try {
-            entries = TarNames.list(archive);
+            entries = entryNames(archive);
         } catch (IOException e) {
             throw new UserError(name + " is damaged: its archive cannot be read to the end (" + e.getMessage() + ").");
         }
@@ -178,5 +186,42 @@ public final class BackupFile {
     @Override
     public String toString() {
         return metadata.toString();
+    }
+
+    /** Returns the entry names of a compressed ustar archive, as GNU tar writes it. Reads the archive to its end, so that the gzip checksum is verified too. */
+    static List<String> entryNames(byte[] archive) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(archive))) {
+            boolean sawEndMarker = false;
+            for (byte[] header = in.readNBytes(BLOCK_SIZE); header.length > 0; header = in.readNBytes(BLOCK_SIZE)) {
+                if (header.length < BLOCK_SIZE) {
+                    throw new EOFException("a tar header is truncated");
+                }
+                if (header[0] == 0) {
+                    sawEndMarker = true;
+                    continue;
+                }
+                names.add(readField(header, 0, NAME_LENGTH));
+                String octalSize =
+                        "0" + readField(header, SIZE_OFFSET, SIZE_LENGTH).strip();
+                if (!octalSize.matches("[0-7]+")) {
+                    throw new IOException("a tar header is invalid");
+                }
+                long size = Long.parseLong(octalSize, 8);
+                in.skipNBytes((size + BLOCK_SIZE - 1) / BLOCK_SIZE * BLOCK_SIZE);
+            }
+            if (!sawEndMarker) {
+                throw new EOFException("the end-of-archive marker is missing");
+            }
+        }
+        return names;
+    }
+
+    private static String readField(byte[] header, int start, int length) {
+        int end = start;
+        while (end < start + length && header[end] != 0) {
+            end++;
+        }
+        return new String(header, start, end - start, StandardCharsets.UTF_8);
     }
 }

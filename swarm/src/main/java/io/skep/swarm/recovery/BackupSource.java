@@ -8,15 +8,14 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.impact.NodeWorkload;
 import io.skep.swarm.impact.SwarmSurvey;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The manager that a backup is taken from, with a description of the swarm at that time.
@@ -46,61 +44,56 @@ public record BackupSource(
      */
     public static BackupSource select(ReadContext context, Optional<String> requestedHost, Instant createdAt)
             throws RemoteException, InterruptedException {
-        Managers.SearchResult.Reached reached = requireManager(context);
+        Managers.SearchResult.Reached reached =
+                Managers.require(context).orElseThrow(() -> new UserError("There is no swarm to back up."));
         EngineReader manager = reached.engine();
         SwarmSurvey survey = SwarmSurvey.read(manager);
-        List<ObjectNode> nodes = survey.nodes();
-        List<ObjectNode> managers =
-                nodes.stream().filter(node -> node.has("ManagerStatus")).toList();
-        Map<Address, ObjectNode> candidates = reachableManagers(context, managers);
+        List<NodeView> nodes = survey.nodes().stream().map(NodeView::new).toList();
+        List<NodeView> managers = nodes.stream().filter(NodeView::isRaftMember).toList();
+        Map<Address, NodeView> candidates = reachableManagers(context, managers);
         Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(context, name));
-        Map.Entry<Address, ObjectNode> selected = candidates.entrySet().stream()
+        Map.Entry<Address, NodeView> selected = candidates.entrySet().stream()
                 .filter(candidate -> requestedHost.isEmpty()
                         || requestedAddress
                                 .filter(candidate.getKey().host()::equals)
                                 .isPresent())
-                .filter(candidate ->
-                        requestedHost.isPresent() || managers.size() == 1 || !isLeader(candidate.getValue()))
+                .filter(candidate -> requestedHost.isPresent()
+                        || managers.size() == 1
+                        || !candidate.getValue().isLeader())
                 .min(Comparator.comparing(
-                        candidate -> workload(survey, candidate.getValue()), NodeWorkload.LEAST_HARM_FIRST))
+                        candidate ->
+                                NodeWorkload.of(survey, candidate.getValue().id()),
+                        NodeWorkload.LEAST_HARM_FIRST))
                 .orElseThrow(() -> new UserError(requestedHost
                                 .map(name -> name + " is not a reachable manager. ")
                                 .orElse("There is no reachable manager to back up other than the leader. ")
                         + "Reachable managers: "
                         + candidates.keySet().stream().map(Address::label).toList() + "."));
         Address address = selected.getKey();
-        ObjectNode managerNode = selected.getValue();
-        String unlockKey = manager.getObject(ApiPath.to("/swarm/unlockkey"))
-                .path("UnlockKey")
-                .asString("");
+        NodeView managerNode = selected.getValue();
+        String unlockKey = manager.unlockKey();
         BackupMetadata metadata = new BackupMetadata(
                 context.ownership().topology(),
                 context.ownership().lineage(),
                 reached.membership().clusterId(),
                 address.label(),
-                managerNode.path("ID").asString(""),
-                managerNode.path("Status").path("Addr").asString(""),
-                managerNode
-                        .path("Description")
-                        .path("Engine")
-                        .path("EngineVersion")
-                        .asString(""),
+                managerNode.id(),
+                managerNode.address(),
+                managerNode.engineVersion(),
                 createdAt,
                 !unlockKey.isEmpty(),
                 unlockKey,
-                nodes.stream().map(BackupSource::describeNode).toList(),
+                nodes.stream()
+                        .map(node -> node.displayName() + " (" + node.role() + ")")
+                        .toList(),
                 "",
                 0);
         return new BackupSource(
                 address,
-                DataRoot.of(HostEngines.reader(context, address)),
+                HostEngines.dataRoot(context, address),
                 managers.size(),
                 metadata,
-                workload(survey, managerNode));
-    }
-
-    private static NodeWorkload workload(SwarmSurvey survey, ObjectNode node) {
-        return NodeWorkload.of(survey, node.path("ID").asString(""));
+                NodeWorkload.of(survey, managerNode.id()));
     }
 
     /** Returns the backup's metadata with the checksum and size of its archive. */
@@ -151,37 +144,13 @@ public record BackupSource(
         return archive.length;
     }
 
-    private static Managers.SearchResult.Reached requireManager(ReadContext context)
-            throws RemoteException, InterruptedException {
-        return switch (Managers.find(context)) {
-            case Managers.SearchResult.Reached reached -> reached;
-            case Managers.SearchResult.NoSwarm() -> throw new UserError("There is no swarm to back up.");
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-        };
-    }
-
-    private static Map<Address, ObjectNode> reachableManagers(ReadContext context, List<ObjectNode> managers) {
-        Map<Address, ObjectNode> candidates = new TreeMap<>();
+    private static Map<Address, NodeView> reachableManagers(ReadContext context, List<NodeView> managers) {
+        Map<Address, NodeView> candidates = new TreeMap<>();
         context.outputs(Kinds.NODE)
                 .forEach((address, outputs) -> managers.stream()
-                        .filter(managerNode -> Values.textOf(outputs, "node_id")
-                                .filter(id -> id.equals(managerNode.path("ID").asString("")))
-                                .isPresent())
-                        .filter(managerNode -> managerNode
-                                .path("ManagerStatus")
-                                .path("Reachability")
-                                .asString("")
-                                .equals("reachable"))
+                        .filter(managerNode -> managerNode.isReachable()
+                                && NodeOutputs.of(outputs).hasId(managerNode.id()))
                         .forEach(managerNode -> candidates.put(address, managerNode)));
         return candidates;
-    }
-
-    private static boolean isLeader(ObjectNode managerNode) {
-        return managerNode.path("ManagerStatus").path("Leader").asBoolean(false);
-    }
-
-    private static String describeNode(ObjectNode node) {
-        return node.path("Description").path("Hostname").asString("?") + " ("
-                + node.path("Spec").path("Role").asString("") + ")";
     }
 }

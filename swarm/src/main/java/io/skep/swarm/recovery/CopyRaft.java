@@ -8,7 +8,6 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.SwarmDirectory;
 
@@ -36,18 +35,15 @@ public record CopyRaft(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String dataRoot = DataRoot.of(HostEngines.reader(context, host));
+        String dataRoot = HostEngines.dataRoot(context, host);
         Connection connection = context.connect(host);
         CommandResult result =
                 connection.runDetached(context.stepId(), SwarmDirectory.copy(dataRoot, timestamp), context::progress);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    host.label() + ": failed to copy the Raft log to "
-                            + SwarmDirectory.copyPath(dataRoot, timestamp)
-                            + ", so nothing was changed. Command output: "
-                            + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result,
+                host.label() + ": failed to copy the Raft log to "
+                        + SwarmDirectory.copyPath(dataRoot, timestamp)
+                        + ", so nothing was changed. Command output: ");
         context.progress("Saved the copy as " + SwarmDirectory.copyPath(dataRoot, timestamp));
         return Entries.NONE;
     }

@@ -7,9 +7,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.FormerMember;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Records in the state that a manager is not part of the recovered swarm. If it returns with enough others to elect a
@@ -32,10 +32,10 @@ public record ExpelNode(Address address, String survivorId) implements Step {
 
     @Override
     public Entries run(ApplyContext context) {
-        Entries outputs = Entries.NONE.with("role", Values.text("worker"));
-        return NodeDocument.storedId(context, address).equals(Optional.of(survivorId))
+        Entries outputs = Entries.NONE.with("role", Values.text(NodeSpec.WORKER));
+        return NodeOutputs.stored(context, address).hasId(survivorId)
                 ? outputs.overlaidWith(Entries.of(
-                        Map.of(NodeDocument.NODE_ID, Value.NOTHING, FormerMember.FORMER_ID, Values.text(survivorId))))
+                        Map.of(NodeOutputs.NODE_ID, Value.NOTHING, FormerMember.FORMER_ID, Values.text(survivorId))))
                 : outputs;
     }
 }

@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -31,14 +30,10 @@ public record FinishRestore(Address address, Address host, String sha256) implem
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String dataRoot = DataRoot.of(HostEngines.reader(context, host));
+        String dataRoot = HostEngines.dataRoot(context, host);
         CommandResult result = context.connect(host).run(RaftCommands.removeRestoreMarker(dataRoot, sha256));
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    host.label() + ": failed to remove the restore marker in " + dataRoot + "/swarm: "
-                            + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result, host.label() + ": failed to remove the restore marker in " + dataRoot + "/swarm: ");
         return Entries.NONE;
     }
 }

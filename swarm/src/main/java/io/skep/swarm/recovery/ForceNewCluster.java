@@ -9,14 +9,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Forces a new cluster with one manager as its only manager. The swarm continues from that manager's Raft log and keeps
@@ -76,21 +75,22 @@ public record ForceNewCluster(
                             + conflictingClusterId.get() + ")",
                     false);
         }
-        return ForcedCluster.outputs(after, host);
+        return Cluster.outputs(after, host);
     }
 
     private void requireNotAutolocked(ApplyContext context, EngineApi engine)
             throws RemoteException, InterruptedException {
-        CommandResult output = context.connect(host).run(RaftCommands.testKeyEncrypted(DataRoot.of(engine)));
+        CommandResult output = context.connect(host)
+                .run(RaftCommands.testKeyEncrypted(engine.info().dataRoot()));
         if (output.isSuccess()) {
             throw autolockedError();
         }
         if (output.exitCode() != 1) {
-            throw new RemoteException(
+            RaftCommands.requireSuccess(
+                    output,
                     host.label()
                             + ": cannot determine whether the manager is autolocked, so it was not made the only manager."
-                            + " Nothing was changed. The check failed with: " + CommandError.summarize(output),
-                    false);
+                            + " Nothing was changed. The check failed with: ");
         }
     }
 
@@ -129,8 +129,8 @@ public record ForceNewCluster(
      */
     private void requireNoOtherManagers(EngineApi engine, Membership before)
             throws RemoteException, InterruptedException {
-        for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
-            if (entry.has("ManagerStatus") && !entry.path("ID").asString("").equals(before.nodeId())) {
+        for (NodeView entry : engine.nodes()) {
+            if (entry.isRaftMember() && !entry.id().equals(before.nodeId())) {
                 throw new RemoteException(
                         "The swarm now has a leader and managers other than " + host.label()
                                 + ", so there is nothing to recover. Nothing was changed",

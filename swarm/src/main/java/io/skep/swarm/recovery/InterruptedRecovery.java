@@ -4,12 +4,10 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.manager.DataRoot;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A recovery that was interrupted after it forced a new single-manager cluster. The node list then still contains
@@ -30,13 +28,11 @@ public record InterruptedRecovery(Address host, List<String> staleManagers) {
     /** Returns the interrupted recovery on the given manager, or empty if there is no sign of one. */
     public static Optional<InterruptedRecovery> detect(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> managers = manager.engine().list(ApiPath.to("/nodes")).stream()
-                .filter(node -> node.path("Spec").path("Role").asString("").equals("manager"))
-                .toList();
+        List<NodeView> managers =
+                manager.engine().nodes().stream().filter(NodeView::isManager).toList();
         List<String> staleManagers = managers.stream()
-                .filter(node -> !node.has("ManagerStatus"))
-                .map(node -> node.path("Description").path("Hostname").asString("?") + " ("
-                        + node.path("ID").asString("") + ")")
+                .filter(node -> !node.isRaftMember())
+                .map(node -> node.displayName() + " (" + node.id() + ")")
                 .toList();
         return managers.size() - staleManagers.size() == 1 && !staleManagers.isEmpty() && hasRaftCopy(context, manager)
                 ? Optional.of(new InterruptedRecovery(manager.host(), staleManagers))
@@ -45,8 +41,8 @@ public record InterruptedRecovery(Address host, List<String> staleManagers) {
 
     private static boolean hasRaftCopy(ReadContext context, Managers.SearchResult.Reached manager)
             throws RemoteException, InterruptedException {
-        CommandResult copies =
-                context.connectReadOnly(manager.host()).query(RaftCommands.listCopies(DataRoot.of(manager.engine())));
+        CommandResult copies = context.connectReadOnly(manager.host())
+                .query(RaftCommands.listCopies(manager.engine().info().dataRoot()));
         return copies.isSuccess() && !copies.stdout().isBlank();
     }
 }

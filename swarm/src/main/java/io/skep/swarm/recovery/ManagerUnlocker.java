@@ -4,11 +4,11 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeOutputs;
 import java.util.List;
 import java.util.function.Function;
 
@@ -39,7 +39,7 @@ public final class ManagerUnlocker {
      */
     public static List<Outcome> unlockAll(HostAccess hostAccess, Function<Address, String> keyProvider)
             throws InterruptedException {
-        List<Address> managers = List.copyOf(hostAccess.readContext().findByOutput(Kinds.NODE, "role", "manager"));
+        List<Address> managers = NodeOutputs.storedManagers(hostAccess.readContext());
         return FanOut.map(managers, manager -> unlock(hostAccess, manager, keyProvider));
     }
 

@@ -7,13 +7,12 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.manager.DataRoot;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.node.model.Quorum;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stops a manager's engine and archives its Raft log, certificates and keys on its host. By default the step fails if
@@ -47,33 +46,21 @@ public record PackRaft(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String dataRoot = DataRoot.of(HostEngines.reader(context, address));
+        String dataRoot = HostEngines.dataRoot(context, address);
         if (quorumPolicy.equals(KEEP_QUORUM)) {
-            requireQuorumWithoutNode(Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))));
+            requireQuorumWithoutNode(Managers.execute(context, EngineApi::nodes));
         }
         CommandResult result =
                 context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    address.label()
-                            + ": failed to archive the Raft log or to restart the engine. Command output: "
-                            + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result,
+                address.label() + ": failed to archive the Raft log or to restart the engine. Command output: ");
         return Entries.NONE;
     }
 
-    private void requireQuorumWithoutNode(List<ObjectNode> nodes) throws RemoteException {
-        int managers = 0;
-        int reachableOthers = 0;
-        for (JsonNode entry : nodes) {
-            JsonNode status = entry.path("ManagerStatus");
-            if (!status.isMissingNode()) {
-                managers++;
-                boolean reachable = status.path("Reachability").asString("").equals("reachable");
-                reachableOthers += reachable && !entry.path("ID").asString("").equals(nodeId) ? 1 : 0;
-            }
-        }
+    private void requireQuorumWithoutNode(List<NodeView> nodes) throws RemoteException {
+        long managers = nodes.stream().filter(NodeView::isRaftMember).count();
+        int reachableOthers = Quorum.of(nodes, nodeId).reachable();
         if (reachableOthers <= managers / 2) {
             throw new RemoteException(
                     "Cannot stop the engine on " + address.label()

@@ -4,8 +4,11 @@ import static io.skep.plans.remote.Command.mutating;
 import static io.skep.plans.remote.Command.readOnly;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.manager.SwarmDirectory;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * Builds the shell commands that operate on an engine's {@code swarm} directory, which holds the Raft log, certificates
@@ -32,6 +35,7 @@ final class RaftCommands {
             [ "$packed" = 0 ] || rm -f "$2" "$2.part"
             systemctl start docker.service && [ "$packed" = 0 ]
             """;
+    private static final int MAX_OUTPUT_LENGTH = 200;
 
     private static final String UNPACK_SCRIPT = REQUIRE_SYSTEMD + """
             hold() {
@@ -146,12 +150,19 @@ final class RaftCommands {
     }
 
     private static Command scriptCommand(String script, String... args) {
-        String[] argv = new String[args.length + 4];
-        argv[0] = "sh";
-        argv[1] = "-c";
-        argv[2] = script;
-        argv[3] = "sh";
-        System.arraycopy(args, 0, argv, 4, args.length);
-        return mutating(argv).withTimeout(TIMEOUT);
+        return mutating(Stream.concat(Stream.of("sh", "-c", script, "sh"), Stream.of(args))
+                        .toArray(String[]::new))
+                .withTimeout(TIMEOUT);
+    }
+
+    /** Fails with the message and the end of the command's output, unless the command succeeded. */
+    static void requireSuccess(CommandResult result, String message) throws RemoteException {
+        if (!result.isSuccess()) {
+            String text = (result.stderr().isBlank() ? result.stdout() : result.stderr()).strip();
+            String summary = text.isEmpty()
+                    ? "no output (exit code " + result.exitCode() + ")"
+                    : text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH));
+            throw new RemoteException(message + summary, false);
+        }
     }
 }

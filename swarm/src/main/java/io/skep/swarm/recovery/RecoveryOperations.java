@@ -6,11 +6,11 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForcedCluster;
+import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.membership.IdentifyNode;
-import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class RecoveryOperations {
     private static List<ExpelNode> expulsions(State state, Address survivor, String survivorId) {
         return state.resources().values().stream()
                 .filter(node -> node.address().is(Kinds.NODE) && !node.address().equals(survivor.node()))
-                .filter(node -> Values.textOf(node.outputs(), "role").equals(Optional.of(NodeDocument.MANAGER))
+                .filter(node -> NodeOutputs.of(node.outputs()).isManager()
                         || storedNodeId(state, node.address()).equals(survivorId))
                 .map(node -> new ExpelNode(node.address(), survivorId))
                 .toList();
@@ -82,7 +82,7 @@ public final class RecoveryOperations {
 
     private static Step forceNewCluster(State state, Address host, String nodeId, Entries nodeSpec) {
         return new ForceNewCluster(
-                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), ForcedCluster.addressAttributes(nodeSpec));
+                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), NodeAddresses.addressAttributes(nodeSpec));
     }
 
     /** Returns the path under the engine's data root from which a backup archive is downloaded. */
@@ -126,7 +126,7 @@ public final class RecoveryOperations {
 
     private static String storedNodeId(State state, Address node) {
         return Optional.ofNullable(state.resources().get(node))
-                .flatMap(stored -> Values.textOf(stored.outputs(), "node_id"))
+                .flatMap(stored -> NodeOutputs.of(stored.outputs()).nodeId())
                 .orElse("");
     }
 

@@ -6,13 +6,12 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Removes the nodes that can no longer rejoin a recovered swarm, so that no stale entries remain. These are the other
@@ -59,13 +58,12 @@ public record RemoveLostNodes(
 
     private boolean removeNodes(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         String ownNodeId = Membership.of(engine).nodeId();
-        for (ObjectNode node : engine.list(ApiPath.to("/nodes"))) {
-            String id = node.path("ID").asString("");
-            String role = node.path("Spec").path("Role").asString("");
-            if (!id.equals(ownNodeId) && (scope.equals(ALL) || role.equals("manager"))) {
-                engine.delete(ApiPath.to("/nodes", id).with("force", "true"));
-                context.progress("Removed " + role + " "
-                        + node.path("Description").path("Hostname").asString("?") + " (" + id + ")");
+        for (NodeView node : engine.nodes()) {
+            String id = node.id();
+
+            if (!id.equals(ownNodeId) && (scope.equals(ALL) || node.isManager())) {
+                engine.removeNode(id);
+                context.progress("Removed " + node.role() + " " + node.displayName() + " (" + id + ")");
             }
         }
         return true;

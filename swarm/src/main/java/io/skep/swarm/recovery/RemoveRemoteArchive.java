@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -28,14 +27,10 @@ public record RemoveRemoteArchive(Address address) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String dataRoot = DataRoot.of(HostEngines.reader(context, address));
+        String dataRoot = HostEngines.dataRoot(context, address);
         CommandResult result = context.connect(target()).run(RaftCommands.removeArchive(dataRoot));
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    address.label() + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": "
-                            + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result, address.label() + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": ");
         return Entries.NONE;
     }
 }

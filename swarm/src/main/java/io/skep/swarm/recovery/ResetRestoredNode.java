@@ -6,12 +6,10 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeSpec;
 import java.time.Duration;
 
 /**
@@ -40,21 +38,18 @@ public record ResetRestoredNode(Address address, Entries spec) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
         String id = Membership.ofManager(engine).nodeId();
-        Entries desired = context.resolve(spec);
-        engine.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> {
-            Values.textMapOf(desired, "labels").forEach(current.putObject("Labels")::put);
-            return current.put(
-                    "Availability", Values.textOf(desired, "availability").orElse("active"));
+        NodeSpec desired = NodeSpec.of(context.resolve(spec));
+        engine.updateNode(id, current -> {
+            desired.labels().forEach(current.putObject("Labels")::put);
+            return current.put("Availability", desired.availability());
         });
         context.sleep(WITHDRAWAL_TIME);
-        String dataRoot = DataRoot.of(engine);
+        String dataRoot = engine.info().dataRoot();
         CommandResult result = context.connect(target()).run(RaftCommands.allowContainers(dataRoot));
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    address.label() + " cannot create containers until `umount -l " + dataRoot
-                            + "/containers` succeeds on it: " + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result,
+                address.label() + " cannot create containers until `umount -l " + dataRoot
+                        + "/containers` succeeds on it: ");
         return Entries.NONE;
     }
 }

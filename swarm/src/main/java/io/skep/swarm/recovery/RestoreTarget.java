@@ -6,13 +6,12 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.manager.DataRoot;
-import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.manager.SwarmDirectory;
 import java.util.Optional;
 
 /**
@@ -39,7 +38,7 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
                         + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name)
                         + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
         EngineReader engine = HostEngines.reader(context, host);
-        String dataRoot = DataRoot.of(engine);
+        String dataRoot = engine.info().dataRoot();
         boolean unpacked = context.connectReadOnly(host)
                 .query(RaftCommands.testRestoreMarker(dataRoot, backup.sha256()))
                 .isSuccess();
@@ -68,7 +67,7 @@ public record RestoreTarget(Address host, String dataRoot, boolean unpacked) {
         if (!accepted) {
             throw new UserError(
                     host.label() + " is in a swarm that the backup would replace. Choose another host if you can.",
-                    ForeignSwarm.nextSteps(context, host, membership));
+                    SwarmDirectory.stepsToLeave(context, host, membership));
         }
     }
 }

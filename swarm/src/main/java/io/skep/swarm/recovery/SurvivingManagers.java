@@ -7,7 +7,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.SwarmDirectory;
@@ -52,7 +51,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
      */
     public void requireRecoverable(ReadContext context, LeaderlessSwarm leaderless)
             throws RemoteException, InterruptedException {
-        String dataRoot = DataRoot.of(HostEngines.reader(context, best));
+        String dataRoot = HostEngines.dataRoot(context, best);
         if (!context.connectReadOnly(best)
                 .query(RaftCommands.testKeyEncrypted(dataRoot))
                 .isSuccess()) {
@@ -62,7 +61,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
                 "Bring enough managers back online, at their previous addresses, and run `skep swarm unlock`. Continue only"
                         + " if you cannot, to set the Raft logs aside and start a new, empty swarm.")));
         for (Address host : leaderless.responding()) {
-            steps.add(SwarmDirectory.setAside(host, DataRoot.of(HostEngines.reader(context, host))));
+            steps.add(SwarmDirectory.setAside(host, HostEngines.dataRoot(context, host)));
         }
         steps.add(NextStep.skep("apply"));
         throw new UserError(
@@ -98,8 +97,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
         if (logged.isPresent()) {
             return logged.get();
         }
-        CommandResult files =
-                connection.query(RaftCommands.listLogFiles(DataRoot.of(HostEngines.reader(context, host))));
+        CommandResult files = connection.query(RaftCommands.listLogFiles(HostEngines.dataRoot(context, host)));
         return files.isSuccess() ? RaftPosition.fromFileNames(files.stdout()) : RaftPosition.UNKNOWN;
     }
 }

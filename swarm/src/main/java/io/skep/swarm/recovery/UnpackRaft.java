@@ -10,7 +10,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.DataRoot;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -40,20 +39,16 @@ public record UnpackRaft(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.reader(context, host);
-        String dataRoot = DataRoot.of(engine);
+        String dataRoot = engine.info().dataRoot();
         Connection connection = context.connect(host);
         if (!connection.run(RaftCommands.testRestoreMarker(dataRoot, sha256)).isSuccess()) {
             RestoreTarget.requireRestorable(context, host, Cluster.id(context));
         }
         CommandResult result = connection.runDetached(
                 context.stepId(), RaftCommands.unpack(dataRoot, sha256, timestamp), context::progress);
-        if (!result.isSuccess()) {
-            throw new RemoteException(
-                    host.label()
-                            + ": failed to extract the backup or to start the engine from it. Command output: "
-                            + CommandError.summarize(result),
-                    false);
-        }
+        RaftCommands.requireSuccess(
+                result,
+                host.label() + ": failed to extract the backup or to start the engine from it. Command output: ");
         return Entries.NONE;
     }
 }

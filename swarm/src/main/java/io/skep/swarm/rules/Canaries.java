@@ -3,6 +3,7 @@ package io.skep.swarm.rules;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ record Canaries(List<String> names) {
                 .orElse("");
         List<Diagnostic> errors = new ArrayList<>();
         for (String name : names) {
-            List<String> hosts = context.desiredAddresses("node").stream()
+            List<String> hosts = context.desiredAddresses(Kinds.NODE).stream()
                     .filter(node -> matches(node, name))
                     .map(node -> node.host().toString())
                     .toList();

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.UpgradePolicy;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.DrainNode;
@@ -35,7 +36,7 @@ public final class DisruptionBatches implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        UpgradePolicy policy = UpgradePolicy.of(context);
+        UpgradePolicy policy = SwarmSpec.desired(context).upgrade();
         Disruptions disruptions = Disruptions.of(graph, context);
         Map<Address, StepRange> remaining = new TreeMap<>(disruptions.temporary());
         List<List<StepRange>> batches = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -41,7 +42,7 @@ record Disruptions(
         Set<Address> checked = Ordering.addressesWith(graph, CheckUpgraded.class);
         List<Address> joining = new ArrayList<>();
         boolean hasReplacement = false;
-        for (Address node : context.desiredAddresses("node")) {
+        for (Address node : context.desiredAddresses(Kinds.NODE)) {
             List<Node> steps = graph.steps(node);
             if (checked.contains(node)) {
                 disruptions.add(

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -39,7 +40,7 @@ public final class DistinctPorts implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         Map<String, List<PortClaim>> claimsByPort = new HashMap<>();
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             boolean isCreatedOrUpdated = !createOrUpdateSteps(graph, service).isEmpty();
             for (PortClaim claim : claims(
                     service,

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
@@ -24,7 +25,7 @@ public final class DistinctSubnets implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<NetworkSubnet> networkSubnets = new ArrayList<>();
-        for (Address network : context.desiredAddresses("network")) {
+        for (Address network : context.desiredAddresses(Kinds.NETWORK)) {
             PlannedSubnets.of(context, network)
                     .ifPresent(subnets -> subnets.subnets()
                             .forEach(candidate ->

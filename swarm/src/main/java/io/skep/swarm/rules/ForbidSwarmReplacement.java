@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -59,7 +60,7 @@ public final class ForbidSwarmReplacement implements PlanCheck {
      * Returns the description of the only manager if the topology or the command line would make it leave and rejoin.
      */
     private static Optional<String> findRejoiningOnlyManager(PlanContext context) {
-        List<Address> managers = context.desiredAddresses("node").stream()
+        List<Address> managers = context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> context.spec(node)
                                 .filter(ForbidSwarmReplacement::isManager)
                                 .isPresent()

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
@@ -64,10 +65,10 @@ public final class KeepQuorum implements OrderRule {
     private static List<Diagnostic> checkManagerCount(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
         long managers = countManagers(context);
-        boolean needsSwarm = !context.desiredAddresses("node").isEmpty()
-                || !context.desiredAddresses("service").isEmpty()
-                || !context.desiredAddresses("network").isEmpty()
-                || !context.desiredAddresses("swarm").isEmpty();
+        boolean needsSwarm = !context.desiredAddresses(Kinds.NODE).isEmpty()
+                || !context.desiredAddresses(Kinds.SERVICE).isEmpty()
+                || !context.desiredAddresses(Kinds.NETWORK).isEmpty()
+                || !context.desiredAddresses(Kinds.SWARM).isEmpty();
         if (needsSwarm && managers == 0) {
             diagnostics.add(Diagnostic.error(
                             "The swarm has no manager",
@@ -88,7 +89,7 @@ public final class KeepQuorum implements OrderRule {
     }
 
     private static long countManagers(PlanContext context) {
-        return context.desiredAddresses("node").stream()
+        return context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> context.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))
                         .filter("manager"::equals)

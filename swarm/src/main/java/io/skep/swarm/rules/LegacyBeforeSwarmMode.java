@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -90,7 +91,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
 
     private static List<Diagnostic> checkClusterStores(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
-        for (Address node : context.desiredAddresses("node")) {
+        for (Address node : context.desiredAddresses(Kinds.NODE)) {
             Address engine = node.engine();
             Entries options = context.spec(engine)
                     .map(spec -> Values.entriesOf(spec, "options"))

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.node.model.ManualDrain;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public final class ManualDrainWarning implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address node : context.desiredAddresses("node")) {
+        for (Address node : context.desiredAddresses(Kinds.NODE)) {
             boolean changesAvailability = context.change(node) instanceof Change.Update update
                     && update.differences().stream()
                             .anyMatch(difference -> difference.path().equals("availability"));

@@ -132,7 +132,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 engines.stream().map(OneManagerEngineAtATime::nodeOf).toList();
         String hosts = nodes.stream()
                 .filter(node -> Ordering.hasUnmonitoredOutage(graph, context, node))
-                .map(node -> node.host())
+                .map(Address::host)
                 .filter(host -> Ordering.reboots(graph, context, host))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.membership.DemoteNode;
@@ -22,7 +23,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
 
     /** Returns the observed managers, both those in the topology and those that the plan removes. */
     static PlannedQuorum observed(StepGraph graph, PlanContext context) {
-        TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses("node"));
+        TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses(Kinds.NODE));
         managers.addAll(Ordering.addressesWith(graph, DemoteNode.class));
         managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
                 && Values.textOf(observed.values(), "role")

@@ -38,7 +38,7 @@ public final class ProtectIngress implements OrderRule {
         List<Diagnostic> errors = new ArrayList<>();
         TreeSet<Address> networks = new TreeSet<>();
         ingressSteps.forEach(node -> networks.add(node.step().address()));
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             boolean isKept =
                     context.change(service) instanceof Change.NoOp || context.change(service) instanceof Change.Update;
             if (isKept

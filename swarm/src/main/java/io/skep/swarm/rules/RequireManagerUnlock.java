@@ -6,6 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -35,7 +36,7 @@ public final class RequireManagerUnlock implements OrderRule {
         }
         Set<Address> unlockedOrDemoted = Ordering.addressesWith(graph, UnlockNode.class);
         unlockedOrDemoted.addAll(Ordering.addressesWith(graph, DemoteNode.class));
-        return context.desiredAddresses("node").stream()
+        return context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> !unlockedOrDemoted.contains(node)
                         && restarts(graph, context, node)
                         && mayBeManager(context, node))

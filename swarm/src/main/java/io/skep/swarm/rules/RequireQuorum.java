@@ -7,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
@@ -26,7 +27,7 @@ public final class RequireQuorum implements OrderRule {
                 || graph.steps().isEmpty()) {
             return List.of();
         }
-        List<Address> managers = context.desiredAddresses("node").stream()
+        List<Address> managers = context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> context.observed(node) instanceof Observed.Unreachable)
                 .filter(node -> context.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))

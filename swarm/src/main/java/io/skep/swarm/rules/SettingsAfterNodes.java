@@ -6,6 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.UpdateSwarm;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.drain.CheckUpgraded;
@@ -37,7 +38,7 @@ public final class SettingsAfterNodes implements OrderRule {
         returning.forEach(node -> Ordering.order(graph, graph.steps(node).getLast(), update));
         // Wait for reboots even if the plan excludes the node, because a manager must not go down while autolock is
         // being enabled.
-        context.desiredAddresses("node").stream()
+        context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> !returning.contains(node) && Ordering.reboots(graph, context, node.host()))
                 .forEach(node -> Ordering.order(graph, graph.steps(node.host()).getLast(), update));
         Set<Address> managers = Ordering.addedManagers(graph);

@@ -3,8 +3,11 @@ package io.skep.swarm.status;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.Placement;
@@ -15,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How a service is defined, and why its tasks cannot be placed.
@@ -34,70 +35,64 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
         manager.list(ApiPath.to("/networks"))
                 .forEach(network -> networks.put(
                         network.path("Id").asString(""), network.path("Name").asString("")));
-        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
-        Map<Boolean, List<ObjectNode>> tasks = manager.list(ApiPath.to("/tasks")).stream()
-                .filter(task -> Set.of("ready", "running", "complete")
-                        .contains(task.path("DesiredState").asString("")))
-                .filter(task -> !Set.of("complete", "failed", "rejected")
-                        .contains(task.at("/Status/State").asString("")))
-                .collect(Collectors.partitioningBy(
-                        task -> task.at("/Status/State").asString("").equals("pending")));
-        Set<JsonNode> waiting = tasks.getOrDefault(true, List.of()).stream()
-                .filter(task -> !task.at("/Status/Err").asString("").isEmpty())
-                .map(task -> task.path("ServiceID"))
+        List<NodeView> nodes = manager.nodes();
+        Map<Boolean, List<SwarmTask>> tasks = SwarmTask.list(manager).stream()
+                .filter(task -> Set.of("ready", "running", "complete").contains(task.desiredState()))
+                .filter(task -> !task.isComplete() && !task.hasFailed())
+                .collect(Collectors.partitioningBy(task -> task.state().equals("pending")));
+        Set<String> waiting = tasks.getOrDefault(true, List.of()).stream()
+                .filter(task -> !task.error().isEmpty())
+                .map(SwarmTask::serviceId)
                 .collect(Collectors.toSet());
         Map<String, ServiceDetails> details = new HashMap<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+        for (SwarmService service : SwarmService.list(manager)) {
             details.put(
-                    service.at("/Spec/Name").asString(""),
+                    service.name(),
                     new ServiceDetails(
-                            ServiceDocument.read(service, Entries.NONE, networks, Map.of()),
-                            service.at("/Spec/Labels")
-                                    .path(StackNames.NAMESPACE_LABEL)
-                                    .asString(""),
-                            waiting.contains(service.path("ID"))
+                            ServiceDocument.read(service.json(), Entries.NONE, networks, Map.of()),
+                            service.labels().path(StackNames.NAMESPACE_LABEL).asString(""),
+                            waiting.contains(service.id())
                                     ? obstacles(service, nodes, tasks.getOrDefault(false, List.of()))
                                     : Map.of()));
         }
         return details;
     }
 
-    private static Map<String, String> obstacles(JsonNode service, List<ObjectNode> nodes, List<ObjectNode> placed) {
-        Placement placement = Placement.of(service.path("Spec"));
-        Map<JsonNode, List<ObjectNode>> byNode =
-                placed.stream().collect(Collectors.groupingBy(task -> task.path("NodeID")));
+    private static Map<String, String> obstacles(SwarmService service, List<NodeView> nodes, List<SwarmTask> placed) {
+        Placement placement = Placement.of(service.spec());
+        Map<String, List<SwarmTask>> byNode = placed.stream().collect(Collectors.groupingBy(SwarmTask::nodeId));
         Map<String, String> obstacles = new HashMap<>();
-        for (ObjectNode node : nodes) {
-            List<ObjectNode> tasks = byNode.getOrDefault(node.path("ID"), List.of());
+        for (NodeView node : nodes) {
+            List<SwarmTask> tasks = byNode.getOrDefault(node.id(), List.of());
             placement
                     .obstacleOn(
-                            node,
-                            tasks.stream().map(TaskClaim::ofTask).reduce(TaskClaim.NONE, TaskClaim::plus),
+                            node.json(),
                             tasks.stream()
-                                    .filter(task -> task.path("ServiceID").equals(service.path("ID")))
+                                    .map(SwarmTask::json)
+                                    .map(TaskClaim::ofTask)
+                                    .reduce(TaskClaim.NONE, TaskClaim::plus),
+                            tasks.stream()
+                                    .filter(task -> task.serviceId().equals(service.id()))
                                     .count())
-                    .ifPresent(obstacle ->
-                            obstacles.put(node.path("ID").asString(""), describe(obstacle, placement, node)));
+                    .ifPresent(obstacle -> obstacles.put(node.id(), describe(obstacle, placement, node)));
         }
         return obstacles;
     }
 
-    private static String describe(Placement.Obstacle obstacle, Placement placement, JsonNode node) {
+    private static String describe(Placement.Obstacle obstacle, Placement placement, NodeView node) {
         return switch (obstacle) {
-            case UNAVAILABLE ->
-                "is " + node.at("/Status/State").asString("unknown") + ", with availability "
-                        + node.at("/Spec/Availability").asString("");
+            case UNAVAILABLE -> "is " + node.state() + ", with availability " + node.availability();
             case RESOURCES -> "has too little unreserved CPU or memory";
             // The expected values are left out, because they may be sensitive.
             case CONSTRAINTS ->
                 "does not satisfy the constraint on "
                         + placement.constraints().stream()
                                 .filter(constraint ->
-                                        !placement.retaining(constraint::equals).satisfiesConstraints(node))
+                                        !placement.retaining(constraint::equals).satisfiesConstraints(node.json()))
                                 .map(Constraint::key)
                                 .distinct()
                                 .collect(Collectors.joining(" and "));
-            case PLATFORM -> "has an unsupported platform, " + Platform.of(node.at("/Description/Platform"));
+            case PLATFORM -> "has an unsupported platform, " + Platform.of(node.platform());
             case HOST_PORT -> "already publishes a host-mode port of this service";
             case MAX_PER_NODE -> "already runs the tasks that max_per_node allows";
         };

@@ -1,5 +1,10 @@
 package io.skep.swarm.status;
 
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import java.time.Instant;
+import java.util.List;
+
 /**
  * The status of a service and its tasks at one moment.
  *
@@ -24,5 +29,71 @@ public record ServiceStatus(
     /** Returns whether the service has at least the desired number of tasks. */
     public boolean hasAllTasks() {
         return running >= desired;
+    }
+
+    /** Computes the status from all tasks of the service, including its history. */
+    static ServiceStatus of(SwarmService service, List<SwarmTask> history, boolean managed, Instant now) {
+        // The swarm keeps the complete tasks of a job's earlier runs.
+        List<SwarmTask> tasks = history.stream()
+                .filter(task -> task.jobIteration().orElse(0L) == service.jobIteration())
+                .toList();
+        String goal = service.mode().isJob() ? "complete" : "running";
+        long running = tasks.stream()
+                .filter(task -> task.desiredState().equals(goal) && task.state().equals(goal))
+                .count();
+        long desired = desiredCount(service, tasks);
+        return new ServiceStatus(
+                service.name(),
+                managed,
+                service.mode().keyword(),
+                running,
+                desired,
+                service.updateState(),
+                service.image(),
+                service.mode().isJob() ? TaskFailures.NONE : TaskFailures.of(tasks, now),
+                startError(tasks, running < desired));
+    }
+
+    /** For a global service, this is the number of tasks that the swarm has scheduled to run. */
+    private static long desiredCount(SwarmService service, List<SwarmTask> tasks) {
+        return switch (service.mode()) {
+            case REPLICATED -> service.replicas().orElse(1L);
+            case REPLICATED_JOB -> service.totalCompletions();
+            case GLOBAL -> globalSlots(tasks);
+            case GLOBAL_JOB ->
+                tasks.stream()
+                        .filter(task -> task.desiredState().equals("complete") || task.hasFailed())
+                        .map(SwarmTask::slot)
+                        .distinct()
+                        .count();
+        };
+    }
+
+    /**
+     * Counts the slots of a global service. A failed task's replacement has the desired state "ready" until the restart
+     * delay ends. During an update, a "ready" task shares its node with the running task and is not counted again.
+     */
+    private static long globalSlots(List<SwarmTask> tasks) {
+        List<String> running = tasks.stream()
+                .filter(SwarmTask::shouldRun)
+                .map(SwarmTask::nodeId)
+                .toList();
+        return running.size()
+                + tasks.stream()
+                        .filter(task -> task.desiredState().equals("ready") && !running.contains(task.nodeId()))
+                        .count();
+    }
+
+    /** Returns why the newest task of some slot was not placed or did not start, or an empty string. */
+    private static String startError(List<SwarmTask> tasks, boolean isShort) {
+        return TaskFailures.bySlot(tasks).stream()
+                .map(List::getLast)
+                .filter(task -> task.state().equals("pending")
+                        ? !task.isUnwanted()
+                        : isShort && task.state().equals("rejected"))
+                .map(SwarmTask::error)
+                .filter(error -> !error.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -1,5 +1,20 @@
 package io.skep.swarm.status;
 
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 /**
  * The address usage of one subnet of a network.
  *
@@ -10,5 +25,55 @@ public record SubnetUsage(String network, String subnet, long used, long capacit
 
     public long percentUsed() {
         return capacity == 0 ? 100 : used * 100 / capacity;
+    }
+
+    /** Computes how full each IPv4 subnet in the swarm is, from the addresses assigned to services and tasks. */
+    static List<SubnetUsage> count(List<ObjectNode> networks, List<SwarmService> services, List<SwarmTask> tasks) {
+        List<SubnetUsage> usages = new ArrayList<>();
+        for (ObjectNode network : networks) {
+            if (!network.path("Scope").asString("").equals("swarm")) {
+                continue;
+            }
+            String id = network.path("Id").asString("");
+            for (JsonNode pool : network.path("IPAM").path("Config")) {
+                String subnet = pool.path("Subnet").asString("");
+                Optional<Cidr> cidr = Cidr.parse(subnet).filter(parsed -> !parsed.isIpv6());
+                if (cidr.isPresent()) {
+                    usages.add(new SubnetUsage(
+                            network.path("Name").asString(""),
+                            subnet,
+                            countUsedAddresses(id, cidr.get(), services, tasks),
+                            usableAddresses(cidr.get())));
+                }
+            }
+        }
+        usages.sort(Comparator.comparing(SubnetUsage::network).thenComparing(SubnetUsage::subnet));
+        return usages;
+    }
+
+    /**
+     * Counts the subnet's addresses of tasks and services, plus one load balancer endpoint for each node that runs a
+     * task. The documents do not have the endpoint's address, so it counts toward the subnet of the node's first task.
+     */
+    private static long countUsedAddresses(
+            String networkId, Cidr subnet, List<SwarmService> services, List<SwarmTask> tasks) {
+        Set<String> addresses = new HashSet<>();
+        Map<String, String> firstAddressByNode = new HashMap<>();
+        for (SwarmTask task : tasks) {
+            for (String address : task.shouldRun() ? task.addressesOn(networkId) : List.<String>of()) {
+                addresses.add(address);
+                firstAddressByNode.putIfAbsent(task.nodeId(), address);
+            }
+        }
+        services.forEach(service -> addresses.addAll(service.virtualIpsOn(networkId)));
+        return Stream.concat(addresses.stream(), firstAddressByNode.values().stream())
+                .flatMap(address -> Cidr.parseAddress(address.split("/", 2)[0]).stream())
+                .filter(subnet::contains)
+                .count();
+    }
+
+    /** Returns the size of a subnet without its network, broadcast and gateway addresses. */
+    private static long usableAddresses(Cidr subnet) {
+        return Math.max(0, subnet.size().longValueExact() - 3);
     }
 }

@@ -3,10 +3,11 @@ package io.skep.swarm.status;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListingEngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.task.TaskInfo;
 import io.skep.swarm.task.TaskListing;
@@ -14,9 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Everything that one manager knows about the swarm. Reading it contacts no other host, so it is cheap enough to poll.
@@ -36,8 +35,6 @@ public record SwarmOverview(
         Map<String, Rollout> rollouts,
         Map<String, List<String>> ports,
         Map<String, ServiceDetails> details) {
-
-    private static final Set<String> UNFINISHED = Set.of("updating", "paused", "rollback_started", "rollback_paused");
 
     /** An amount of CPU, in billionths of a CPU, and of memory, in bytes. */
     public record Resources(long nanoCpus, long memoryBytes) {
@@ -67,13 +64,10 @@ public record SwarmOverview(
      */
     public static Optional<SwarmOverview> read(ReadContext context, Optional<Address> preferred)
             throws RemoteException, InterruptedException {
-        Optional<Managers.SearchResult> known =
+        Optional<Managers.SearchResult.Reached> known =
                 preferred.isPresent() ? Managers.reach(context, preferred.get()) : Optional.empty();
-        return switch (known.isPresent() ? known.get() : Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() -> Optional.empty();
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-            case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached));
-        };
+        Optional<Managers.SearchResult.Reached> reached = known.isPresent() ? known : Managers.require(context);
+        return reached.isPresent() ? Optional.of(read(context, reached.get())) : Optional.empty();
     }
 
     private static SwarmOverview read(ReadContext context, Managers.SearchResult.Reached reached)
@@ -94,12 +88,12 @@ public record SwarmOverview(
     private static Map<String, List<String>> readPorts(EngineReader manager)
             throws RemoteException, InterruptedException {
         Map<String, List<String>> ports = new HashMap<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+        for (SwarmService service : SwarmService.list(manager)) {
             // Only the endpoint has the numbers that Swarm picks, but it is empty until they are allocated.
-            JsonNode allocated = service.at("/Endpoint/Ports");
+            JsonNode allocated = service.json().at("/Endpoint/Ports");
             ports.put(
-                    service.at("/Spec/Name").asString(""),
-                    (allocated.isEmpty() ? service.at("/Spec/EndpointSpec/Ports") : allocated)
+                    service.name(),
+                    (allocated.isEmpty() ? service.spec().at("/EndpointSpec/Ports") : allocated)
                             .valueStream()
                             .map(SwarmOverview::describePort)
                             .toList());
@@ -118,27 +112,21 @@ public record SwarmOverview(
     private static Map<String, NodeDetails> readNodes(EngineReader manager)
             throws RemoteException, InterruptedException {
         Map<String, Resources> reserved = new HashMap<>();
-        for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
-            if (task.path("DesiredState").asString("").equals("running")) {
-                reserved.merge(
-                        task.path("NodeID").asString(""),
-                        Resources.of(task.at("/Spec/Resources/Reservations")),
-                        Resources::plus);
+        for (SwarmTask task : SwarmTask.list(manager)) {
+            if (task.shouldRun()) {
+                reserved.merge(task.nodeId(), Resources.of(task.spec().at("/Resources/Reservations")), Resources::plus);
             }
         }
         Map<String, NodeDetails> nodes = new HashMap<>();
-        for (ObjectNode node : manager.list(ApiPath.to("/nodes"))) {
-            String id = node.path("ID").asString("");
-            List<String> labels = node.at("/Spec/Labels").properties().stream()
+        for (NodeView node : manager.nodes()) {
+            String id = node.id();
+            List<String> labels = node.labels().properties().stream()
                     .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                     .sorted()
                     .toList();
             nodes.put(
                     id,
-                    new NodeDetails(
-                            Resources.of(node.at("/Description/Resources")),
-                            reserved.getOrDefault(id, Resources.NONE),
-                            labels));
+                    new NodeDetails(Resources.of(node.resources()), reserved.getOrDefault(id, Resources.NONE), labels));
         }
         return nodes;
     }
@@ -146,14 +134,12 @@ public record SwarmOverview(
     private static Map<String, Rollout> readRollouts(EngineReader manager)
             throws RemoteException, InterruptedException {
         Map<String, Rollout> rollouts = new HashMap<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
-            if (UNFINISHED.contains(service.at("/UpdateStatus/State").asString(""))) {
-                long updated = SwarmTask.upToDate(manager, service.path("ID").asString("")).stream()
+        for (SwarmService service : SwarmService.list(manager)) {
+            if (service.hasUnfinishedUpdate()) {
+                long updated = SwarmTask.upToDate(manager, service.id()).stream()
                         .filter(SwarmTask::runsAsDesired)
                         .count();
-                rollouts.put(
-                        service.at("/Spec/Name").asString(""),
-                        new Rollout(updated, service.at("/UpdateStatus/Message").asString("")));
+                rollouts.put(service.name(), new Rollout(updated, service.updateMessage()));
             }
         }
         return rollouts;

@@ -1,15 +1,14 @@
 package io.skep.swarm.status;
 
+import io.skep.swarm.document.SwarmTask;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The task failures that a service has not yet recovered from. Counting running tasks does not reveal them, because a
@@ -32,18 +31,16 @@ public record TaskFailures(int count, String lastError) {
      *
      * @param tasks all tasks of the service, including its history
      */
-    static TaskFailures of(List<ObjectNode> tasks, Instant now) {
-        Map<String, List<ObjectNode>> slots = tasks.stream()
-                .sorted(Comparator.comparing((ObjectNode task) -> parseTime(task.path("CreatedAt"))))
-                .collect(Collectors.groupingBy(TaskFailures::slot, TreeMap::new, Collectors.toList()));
-        List<ObjectNode> failed = slots.values().stream()
+    static TaskFailures of(List<SwarmTask> tasks, Instant now) {
+
+        List<SwarmTask> failed = bySlot(tasks).stream()
                 .flatMap(slot -> unrecoveredFailures(slot, now).stream())
                 .sorted(Comparator.comparing(TaskFailures::endTime))
                 .toList();
         if (failed.isEmpty()) {
             return NONE;
         }
-        String error = failed.getLast().path("Status").path("Err").asString("");
+        String error = failed.getLast().error();
         return new TaskFailures(failed.size(), error.isEmpty() ? "the task exited with code 0" : error);
     }
 
@@ -51,47 +48,40 @@ public record TaskFailures(int count, String lastError) {
      * Returns the consecutive failures at the end of a slot's history, unless the slot has since recovered. An update
      * starts a new history.
      */
-    private static List<ObjectNode> unrecoveredFailures(List<ObjectNode> slot, Instant now) {
-        JsonNode spec = slot.getLast().path("Spec");
-        List<ObjectNode> failed = slot.reversed().stream()
-                .takeWhile(
-                        task -> task.path("Spec").equals(spec) && !state(task).equals("shutdown"))
+    private static List<SwarmTask> unrecoveredFailures(List<SwarmTask> slot, Instant now) {
+        JsonNode spec = slot.getLast().spec();
+        List<SwarmTask> failed = slot.reversed().stream()
+                .takeWhile(task -> task.spec().equals(spec) && !task.state().equals("shutdown"))
                 .filter(TaskFailures::hasCrashed)
                 .toList();
         Duration recoveryPeriod = failed.stream()
                 .limit(failed.size() > 1 ? failed.size() : 0)
-                .map(task -> Duration.between(parseTime(task.path("CreatedAt")), endTime(task))
-                        .multipliedBy(2))
+                .map(task -> Duration.between(startTime(task), endTime(task)).multipliedBy(2))
                 .reduce(RECOVERY_PERIOD, (first, second) -> first.compareTo(second) > 0 ? first : second);
         return !failed.isEmpty() && now.isBefore(endTime(failed.getFirst()).plus(recoveryPeriod)) ? failed : List.of();
     }
 
     /** Returns whether a task crashed. An exit code of 0 counts only if the task is meant to run forever. */
-    private static boolean hasCrashed(JsonNode task) {
-        boolean longRunning = !task.has("JobIteration")
-                && Set.of("", "any")
-                        .contains(task.path("Spec")
-                                .path("RestartPolicy")
-                                .path("Condition")
-                                .asString(""));
-        return Set.of("failed", "rejected").contains(state(task))
-                || (longRunning && state(task).equals("complete"));
+    private static boolean hasCrashed(SwarmTask task) {
+        return task.hasFailed()
+                || (task.isComplete()
+                        && task.jobIteration().isEmpty()
+                        && task.restartCondition().equals("any"));
     }
 
-    static String slot(JsonNode task) {
-        int slot = task.path("Slot").asInt(0);
-        return slot > 0 ? Integer.toString(slot) : task.path("NodeID").asString("");
+    private static Instant endTime(SwarmTask task) {
+        return task.since().orElse(Instant.EPOCH);
     }
 
-    private static String state(JsonNode task) {
-        return task.path("Status").path("State").asString("");
+    private static Instant startTime(SwarmTask task) {
+        return task.createdAt().orElse(Instant.EPOCH);
     }
 
-    private static Instant endTime(JsonNode task) {
-        return parseTime(task.path("Status").path("Timestamp"));
-    }
-
-    static Instant parseTime(JsonNode text) {
-        return text.isString() ? Instant.parse(text.asString()) : Instant.EPOCH;
+    /** Returns the history of each slot, oldest task first. */
+    static Collection<List<SwarmTask>> bySlot(List<SwarmTask> tasks) {
+        return tasks.stream()
+                .sorted(Comparator.comparing(TaskFailures::startTime))
+                .collect(Collectors.groupingBy(SwarmTask::slot, TreeMap::new, Collectors.toList()))
+                .values();
     }
 }

@@ -33,7 +33,7 @@ public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
     /** Lists the volumes of the hosts. A host whose engine is not up is not queried, because that would start it. */
     public static VolumeListing read(ReadContext context, Predicate<Address> isEngineUp) throws InterruptedException {
         List<Address> hosts = context.outputs(Kinds.ENGINE).keySet().stream()
-                .map(engine -> engine.host())
+                .map(Address::host)
                 .toList();
         List<VolumeListing> listings =
                 FanOut.map(hosts, host -> isEngineUp.test(host) ? read(context, host) : unread(host));

@@ -211,7 +211,7 @@ class SwarmTypeTest {
         engine.answers(
                 Command.readOnly("getent", "ahostsv4", "a.example.org"),
                 new CommandResult(0, "10.0.0.10     STREAM a.example.org\n10.0.0.10     DGRAM\n", ""));
-        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
+        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Optional.empty()))
                 .isEqualTo("10.0.0.10");
     }
 
@@ -224,7 +224,7 @@ class SwarmTypeTest {
             }
         };
         context.withHost("a", "198.51.100.7", new FakeEngine("a", "198.51.100.7"));
-        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
+        assertThat(AdvertiseAddress.resolve(context, Address.of("host", "a"), Optional.empty()))
                 .isEqualTo("10.1.0.5");
     }
 
@@ -235,7 +235,7 @@ class SwarmTypeTest {
         engine.answers(
                 Command.readOnly("getent", "ahostsv4", "a.example.org"),
                 new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
-        assertThatThrownBy(() -> AdvertiseAddress.resolve(context, Address.of("host", "a"), Entries.NONE))
+        assertThatThrownBy(() -> AdvertiseAddress.resolve(context, Address.of("host", "a"), Optional.empty()))
                 .hasMessageContaining("advertise_addr");
     }
 

@@ -99,7 +99,7 @@ class LegacyLifecycleTest {
             assertThat(new ResourceUpdateFixture(fresh.context, type, A, spec).differences(spec))
                     .isEmpty();
             assertThat(fresh.engine("a").writes().stream().filter("POST /containers/create"::equals))
-                    .hasSize(LegacyRole.of(spec).size());
+                    .hasSize(LegacySpec.of(spec).roles().size());
             assertThat(type.listOwned(fresh.context))
                     .singleElement()
                     .satisfies(owned -> assertThat(owned.address()).isEqualTo(A));

@@ -102,7 +102,7 @@ class RaftCommandsTest {
         assertThat(run(RaftCommands.pack(root.toString()))).isZero();
 
         assertThat(systemctlCalls()).containsExactly("stop docker.socket docker.service", "start docker.service");
-        assertThat(TarNames.list(Files.readAllBytes(root.resolve("skep-backup.tar.gz"))))
+        assertThat(BackupFile.entryNames(Files.readAllBytes(root.resolve("skep-backup.tar.gz"))))
                 .contains("swarm/docker-state.json");
         assertThat(Files.getPosixFilePermissions(root.resolve("skep-backup.tar.gz")))
                 .hasSize(2);
@@ -172,7 +172,7 @@ class RaftCommandsTest {
         Files.writeString(marker, "");
         run(RaftCommands.pack(data));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
-        assertThat(TarNames.list(archive))
+        assertThat(BackupFile.entryNames(archive))
                 .contains("swarm/docker-state.json")
                 .doesNotContain("swarm/skep-restored-old");
 

@@ -2,6 +2,8 @@ package io.skep.swarm.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +61,7 @@ class StatusCalculationsTest {
                 task("running", "a", "10.0.1.4/28"),
                 task("shutdown", "b", "10.0.1.5/28"));
 
-        assertThat(SubnetUsageCounter.count(networks, services, tasks))
-                .containsExactly(new SubnetUsage("back", "10.0.1.0/28", 4, 13));
+        assertThat(usage(networks, services, tasks)).containsExactly(new SubnetUsage("back", "10.0.1.0/28", 4, 13));
     }
 
     @Test
@@ -80,7 +81,7 @@ class StatusCalculationsTest {
         List<ObjectNode> services = objects("{'Endpoint':{'VirtualIPs':[{'NetworkID':'n1','Addr':'10.0.1.2/28'}]}}");
         List<ObjectNode> tasks = objects(task("running", "a", "10.0.1.3/28"), task("running", "a", "10.0.2.3/28"));
 
-        assertThat(SubnetUsageCounter.count(networks, services, tasks))
+        assertThat(usage(networks, services, tasks))
                 .containsExactly(
                         new SubnetUsage("back", "10.0.1.0/28", 3, 13), new SubnetUsage("back", "10.0.2.0/28", 1, 13));
     }
@@ -111,9 +112,19 @@ class StatusCalculationsTest {
     }
 
     private static String counts(String mode, List<ObjectNode> tasks) {
-        ObjectNode document = objects(mode).getFirst();
-        return TaskCounts.modeName(document) + " " + TaskCounts.actualCount(document, tasks) + "/"
-                + TaskCounts.desiredCount(document, tasks);
+        SwarmService service =
+                new SwarmService(objects("{'Spec':{'Mode':" + mode + "}}").getFirst());
+        ServiceStatus status =
+                ServiceStatus.of(service, tasks.stream().map(SwarmTask::new).toList(), true, Instant.EPOCH);
+        return status.mode() + " " + status.running() + "/" + status.desired();
+    }
+
+    private static List<SubnetUsage> usage(
+            List<ObjectNode> networks, List<ObjectNode> services, List<ObjectNode> tasks) {
+        return SubnetUsage.count(
+                networks,
+                services.stream().map(SwarmService::new).toList(),
+                tasks.stream().map(SwarmTask::new).toList());
     }
 
     private static List<ObjectNode> objects(String... texts) {

@@ -2,10 +2,11 @@ package io.skep.swarm.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,7 +50,7 @@ class TaskFailuresTest {
     }
 
     private static TaskFailures failuresAt(int minute, ObjectNode... tasks) {
-        return TaskFailures.of(List.of(tasks), minute(minute));
+        return TaskFailures.of(Stream.of(tasks).map(SwarmTask::new).toList(), minute(minute));
     }
 
     private static ObjectNode task(int created, int changed, String state) {

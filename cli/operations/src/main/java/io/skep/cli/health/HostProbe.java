@@ -12,7 +12,6 @@ import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.facts.HostFacts;
 import io.skep.swarm.legacy.LegacyStatus;
-import io.skep.swarm.legacy.LegacyStatusReader;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.util.List;
@@ -39,7 +38,7 @@ public record HostProbe(
             return new HostProbe(
                     host, whyUnreachable(state, context, host), Optional.empty(), Optional.empty(), List.of());
         }
-        try (var legacy = FanOut.start(() -> LegacyStatusReader.read(context, host))) {
+        try (var legacy = FanOut.start(() -> LegacyStatus.read(context, host))) {
             Optional<Membership> membership = Optional.empty();
             Optional<Finding> networking;
             try {

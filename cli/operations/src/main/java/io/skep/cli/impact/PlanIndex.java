@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.NodeSpec;
@@ -79,7 +80,7 @@ final class PlanIndex implements PlanContext {
     boolean interruptsEngine(Address address) {
         Change change = change(address);
         return EngineOutage.describe(change).isPresent()
-                || (address.kind().equals(EngineOutage.ENGINE)
+                || (address.is(Kinds.ENGINE)
                         && change instanceof Change.Replace
                         && !(change(address.host()) instanceof Change.Replace));
     }

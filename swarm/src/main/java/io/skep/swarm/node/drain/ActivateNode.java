@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
@@ -38,8 +39,8 @@ public record ActivateNode(Address address) implements Step {
         context.poll(
                 READY_TIMEOUT,
                 address.label() + " is now active, but the managers did not report it as ready",
-                () -> Optional.of(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))))
-                        .filter(entry -> NodeDocument.state(entry).equals("ready")));
+                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
+                        .filter(NodeView::isReady));
         return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.cleared());
     }
 }

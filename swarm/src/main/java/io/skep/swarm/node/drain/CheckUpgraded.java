@@ -7,10 +7,12 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.node.membership.NetworkAgent;
 import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.NodeDocument;
@@ -21,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks a node after an engine outage, before the upgrade moves on to the next node. Every task assigned to the node
@@ -32,9 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param observe how long to wait before checking a second time, such as {@code 10s}; empty to check only once
  */
 public record CheckUpgraded(Address address, String observe) implements Step {
-
-    /** The engine output that explains why the engine was rolled back to its previous version. */
-    static final String ROLLBACK_REASON_OUTPUT = "held_back";
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
     private static final String ADVICE =
@@ -57,8 +55,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        String reason = Values.textOf(context.outputs(address.engine()), ROLLBACK_REASON_OUTPUT)
-                .orElse("");
+        String reason = NodeEngine.of(context.outputs(address.engine())).heldBack();
         if (!reason.isEmpty()) {
             throw new UserError(
                     reason + ". The node accepts tasks again. The upgrade has stopped",
@@ -99,13 +96,12 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     }
 
     private Optional<String> findProblem(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        List<ObjectNode> nodeTasks = Managers.executeOnce(
-                context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
+        List<SwarmTask> nodeTasks =
+                Managers.executeOnce(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
-        for (ObjectNode task : nodeTasks) {
-            boolean shouldRun = task.path("DesiredState").asString("").equals("running")
-                    && !wasDegraded(snapshot, task.path("ServiceID").asString(""));
-            if (shouldRun && !ReplicaStatus.isRunning(task)) {
+        for (SwarmTask task : nodeTasks) {
+            boolean shouldRun = task.shouldRun() && !wasDegraded(snapshot, task.serviceId());
+            if (shouldRun && !task.isRunning()) {
                 return Optional.of("a task on the node is " + ReplicaStatus.describeTask(task));
             }
         }
@@ -123,8 +119,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
         }
         // A task that keeps failing is meant to be "ready" for most of the time, while it waits out the restart delay.
         return nodeTasks.stream()
-                .filter(task -> task.path("DesiredState").asString("").equals("ready"))
-                .filter(task -> !wasDegraded(snapshot, task.path("ServiceID").asString("")))
+                .filter(task -> task.desiredState().equals("ready"))
+                .filter(task -> !wasDegraded(snapshot, task.serviceId()))
                 .findFirst()
                 .map(_ -> "a task on the node has ended and waits to be restarted");
     }
@@ -138,16 +134,12 @@ public record CheckUpgraded(Address address, String observe) implements Step {
             throws RemoteException, InterruptedException {
         return service.schedulingError().isPresent()
                 && Managers.executeOnce(context, manager -> {
-                    Optional<Placement> placement = manager.find(ApiPath.to("/services", service.id()))
-                            .map(found -> Placement.of(found.path("Spec")));
+                    Optional<Placement> placement =
+                            SwarmService.find(manager, service.id()).map(found -> Placement.of(found.spec()));
                     return placement.isEmpty()
-                            || manager.list(ApiPath.to("/nodes")).stream()
-                                            .filter(node -> !node.path("ID")
-                                                            .asString("")
-                                                            .equals(id)
-                                                    || node.at("/Spec/Availability")
-                                                            .asString("")
-                                                            .equals("active"))
+                            || manager.nodes().stream()
+                                            .filter(node -> !node.id().equals(id) || node.isActive())
+                                            .map(NodeView::json)
                                             .mapToLong(placement.get()::capacityOf)
                                             .sum()
                                     < service.replicas();

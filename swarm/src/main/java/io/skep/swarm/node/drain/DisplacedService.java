@@ -3,8 +3,9 @@ package io.skep.swarm.node.drain;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
@@ -12,21 +13,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A replicated service that has running tasks on nodes that are about to be drained. */
-record DisplacedService(ReplicaStatus status, JsonNode spec) {
+record DisplacedService(ReplicaStatus status, SwarmService service) {
 
     static List<DisplacedService> findAll(EngineReader manager, ReadContext context, Collection<String> nodeIds)
             throws RemoteException, InterruptedException {
         List<ReplicaStatus> statuses = ReplicaStatus.of(manager, context);
         List<DisplacedService> displaced = new ArrayList<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+        for (SwarmService service : SwarmService.list(manager)) {
             statuses.stream()
-                    .filter(status -> status.id().equals(service.path("ID").asString("")))
+                    .filter(status -> status.id().equals(service.id()))
                     .filter(status -> nodeIds.stream().anyMatch(node -> status.runningOn(node) > 0))
-                    .forEach(status -> displaced.add(new DisplacedService(status, service.path("Spec"))));
+                    .forEach(status -> displaced.add(new DisplacedService(status, service)));
         }
         return displaced;
     }
@@ -34,9 +33,10 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
     /**
      * Returns why the service would lose tasks if only the given nodes remained, or empty if they have enough capacity.
      */
-    Optional<String> refusalReason(List<ObjectNode> remaining) {
-        Placement placement = Placement.of(spec);
-        long capacity = placement.maxTasks(remaining);
+    Optional<String> refusalReason(List<NodeView> remaining) {
+        Placement placement = Placement.of(service.spec());
+        long capacity =
+                placement.maxTasks(remaining.stream().map(NodeView::json).toList());
         return capacity < Math.min(status.totalRunning(), status.replicas())
                 ? Optional.of("service " + status.name() + " needs " + status.replicas()
                         + " tasks, but the other nodes can run at most " + capacity + placement.describe())
@@ -49,9 +49,13 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
     }
 
     /** Returns a warning if the service's tasks would move to one of the remaining nodes and leave data behind. */
-    Optional<Diagnostic> warning(List<ObjectNode> remaining) {
-        LocalVolumes volumes = LocalVolumes.of(spec);
-        return volumes.isEmpty() || Placement.of(spec).eligibleNodes(remaining).isEmpty()
+    Optional<Diagnostic> warning(List<NodeView> remaining) {
+        LocalVolumes volumes = LocalVolumes.of(service.spec());
+        return volumes.isEmpty()
+                        || Placement.of(service.spec())
+                                .eligibleNodes(
+                                        remaining.stream().map(NodeView::json).toList())
+                                .isEmpty()
                 ? Optional.empty()
                 : Optional.of(volumes.leftBehindWarning(
                         "The service " + status.name(), "Draining moves tasks to other nodes."));

@@ -5,15 +5,15 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.DrainReason;
+import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.Quorum;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Drains a node whose engine is about to be changed, and waits until its tasks run elsewhere. A manager is drained only
@@ -47,17 +47,17 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
-        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (id.isEmpty() || Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
-        Optional<ObjectNode> entry = Managers.execute(context, manager -> manager.find(NodeDocument.path(id.get())));
+        Optional<NodeView> entry = Managers.execute(context, manager -> manager.findNode(id.get()));
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
-        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
+        List<NodeView> nodes = Managers.execute(context, EngineApi::nodes);
         // Pulls can take minutes, so they come before the checks that must still hold when the drain begins.
         ImagePrefetch.beforeDraining(context, id.get(), nodes);
-        if (NodeDocument.isManager(entry.get())) {
+        if (entry.get().isManager()) {
             Quorum.awaitQuorumWithout(context, address.label(), id.get());
         }
         if (nodes.size() == 1) {
@@ -75,7 +75,7 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
                 .evacuate(context, id.get(), PreDrainSnapshot.required(context, address))
                 .forEach(service -> context.progress("warning: service " + service.describe() + " until "
                         + address.label() + " is back, because no other node can run its tasks"));
-        if (NodeDocument.isManager(entry.get())) {
+        if (entry.get().isManager()) {
             // Check again, because another manager may have become unreachable during the drain.
             Quorum.awaitQuorumWithout(context, address.label(), id.get());
         }

@@ -7,9 +7,10 @@ import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.DrainReason;
+import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -17,7 +18,6 @@ import io.skep.swarm.node.model.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Drains a node at the user's request and waits until its tasks run elsewhere. If a service's tasks cannot be scheduled
@@ -59,7 +59,7 @@ public record DrainManually(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
         PreDrainSnapshot snapshot = PreDrainSnapshot.required(context, address);
-        List<ObjectNode> nodes = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes")));
+        List<NodeView> nodes = Managers.execute(context, EngineApi::nodes);
         Optional<String> noOtherNode = DrainOperations.noOtherNodeReason(nodes, List.of(id));
         if (noOtherNode.isPresent() && onUnschedulable.equals(REFUSED)) {
             throw new ConvergenceException(

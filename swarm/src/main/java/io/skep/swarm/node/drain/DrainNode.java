@@ -5,8 +5,9 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
@@ -23,8 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record DrainNode(Address address) implements Step {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
-    private static final Set<String> INACTIVE_TASK_STATES =
-            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned", "new", "pending");
 
     @Override
     public Address target() {
@@ -49,7 +47,7 @@ public record DrainNode(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
-        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (id.isEmpty() || Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         boolean drained = Managers.execute(context, manager -> drain(manager, id.get()));
@@ -63,28 +61,24 @@ public record DrainNode(Address address) implements Step {
     }
 
     private static boolean drain(EngineApi manager, String id) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
+        Optional<NodeView> entry = manager.findNode(id);
         // Only a manager can be the last node. Checking the role first avoids listing all nodes for each of thousands
         // of workers.
-        if (entry.isEmpty()
-                || (NodeDocument.isManager(entry.get())
-                        && manager.list(ApiPath.to("/nodes")).size() == 1)) {
+        if (entry.isEmpty() || (entry.get().isManager() && manager.nodes().size() == 1)) {
             return false;
         }
-        manager.updateSpec(
-                NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Availability", "drain"));
+        manager.updateNode(id, current -> current.put("Availability", "drain"));
         return true;
     }
 
     private static Optional<Boolean> pollIdle(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
-        if (entry.isEmpty() || NodeDocument.state(entry.get()).equals("down")) {
+        Optional<NodeView> entry = manager.findNode(id);
+        if (entry.isEmpty() || entry.get().isDown()) {
             return Optional.of(true);
         }
-        boolean busy = manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))).stream()
-                .anyMatch(task -> !INACTIVE_TASK_STATES.contains(
-                        task.path("Status").path("State").asString("")));
+        boolean busy = SwarmTask.matching(manager, Map.of("node", List.of(id))).stream()
+                .anyMatch(task -> !task.hasEnded() && !Set.of("new", "pending").contains(task.state()));
         return busy ? Optional.empty() : Optional.of(true);
     }
 }

@@ -10,9 +10,9 @@ import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.UpgradePolicy;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Plans the operations that drain nodes and activate them again.
@@ -36,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param warnings warnings about the data that tasks would leave behind on the selected nodes
  */
 public record DrainOperations(
-        List<ObjectNode> nodes,
+        List<NodeView> nodes,
         SortedMap<Address, String> selected,
         List<String> refusalReasons,
         List<Diagnostic> warnings) {
@@ -49,12 +48,9 @@ public record DrainOperations(
     /** Reads the swarm to assess draining these hosts. Fails if no manager responds. */
     public static DrainOperations of(ReadContext context, Collection<Address> hosts)
             throws RemoteException, InterruptedException {
-        EngineReader manager = switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() ->
-                throw new UserError("There is no swarm, so there is no node to drain.");
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-            case Managers.SearchResult.Reached reached -> reached.engine();
-        };
+        EngineReader manager = Managers.require(context)
+                .orElseThrow(() -> new UserError("There is no swarm, so there is no node to drain."))
+                .engine();
         TreeMap<Address, String> selected = new TreeMap<>();
         for (Address host : hosts) {
             selected.put(
@@ -62,9 +58,9 @@ public record DrainOperations(
                     NodeDocument.storedId(context, host.node())
                             .orElseThrow(() -> new UserError(host.label() + " is not a node of the swarm.")));
         }
-        List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
+        List<NodeView> nodes = manager.nodes();
         List<DisplacedService> displaced = DisplacedService.findAll(manager, context, selected.values());
-        List<ObjectNode> remaining = excluding(nodes, selected.values());
+        List<NodeView> remaining = excluding(nodes, selected.values());
         List<String> refusalReasons = noOtherNodeReason(nodes, selected.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
@@ -85,7 +81,7 @@ public record DrainOperations(
 
     /** Returns which services start extra tasks during a drain, taken from the swarm's upgrade policy. */
     public static String surge(Entries swarmSpec) {
-        return UpgradePolicy.of(swarmSpec).surge();
+        return SwarmSpec.of(swarmSpec).upgrade().surge();
     }
 
     /**
@@ -97,11 +93,8 @@ public record DrainOperations(
                 .filter(selectedNode -> PreDrainSnapshot.fromOutputs(context.outputs(selectedNode.getKey()))
                                 .isPresent()
                         || nodes.stream()
-                                .filter(node -> node.path("ID").asString("").equals(selectedNode.getValue()))
-                                .noneMatch(node -> node.path("Spec")
-                                        .path("Availability")
-                                        .asString("")
-                                        .equals(availability)))
+                                .filter(node -> node.id().equals(selectedNode.getValue()))
+                                .noneMatch(node -> node.availability().equals(availability)))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -128,16 +121,17 @@ public record DrainOperations(
     /**
      * Returns an error message if no task could run without the given nodes, or empty if another node accepts tasks.
      */
-    static Optional<String> noOtherNodeReason(List<ObjectNode> nodes, Collection<String> excludedIds) {
-        return Placement.schedulableNodes(excluding(nodes, excludedIds)).isEmpty()
+    static Optional<String> noOtherNodeReason(List<NodeView> nodes, Collection<String> excludedIds) {
+        return Placement.schedulableNodes(excluding(nodes, excludedIds).stream()
+                                .map(NodeView::json)
+                                .toList())
+                        .isEmpty()
                 ? Optional.of("no other node accepts tasks. Activate one with `skep activate`, or add a node")
                 : Optional.empty();
     }
 
-    private static List<ObjectNode> excluding(List<ObjectNode> nodes, Collection<String> excludedIds) {
-        return nodes.stream()
-                .filter(node -> !excludedIds.contains(node.path("ID").asString("")))
-                .toList();
+    private static List<NodeView> excluding(List<NodeView> nodes, Collection<String> excludedIds) {
+        return nodes.stream().filter(node -> !excludedIds.contains(node.id())).toList();
     }
 
     /** Returns the steps with the hooks that belong before each drain and after each activation. */

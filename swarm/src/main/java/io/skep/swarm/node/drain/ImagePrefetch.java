@@ -6,23 +6,24 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Pulls the images of a node's tasks on the nodes that may take those tasks over, so that a drained task does not wait
@@ -35,17 +36,20 @@ final class ImagePrefetch {
 
     private ImagePrefetch() {}
 
-    static void beforeDraining(ApplyContext context, String nodeId, List<ObjectNode> nodes)
+    static void beforeDraining(ApplyContext context, String nodeId, List<NodeView> nodes)
             throws RemoteException, InterruptedException {
         List<DisplacedService> services =
                 Managers.execute(context, manager -> DisplacedService.findAll(manager, context, List.of(nodeId)));
         Map<Address, List<DisplacedService>> servicesByNode = new TreeMap<>();
         for (DisplacedService service : services) {
             // The scheduler prefers nodes without a task of the service. The others have the image already.
-            Placement.of(service.spec()).eligibleNodes(nodes).stream()
-                    .map(node -> node.path("ID").asString(""))
+            Placement.of(service.service().spec())
+                    .eligibleNodes(nodes.stream().map(NodeView::json).toList())
+                    .stream()
+                    .map(NodeView::new)
+                    .map(NodeView::id)
                     .filter(id -> service.status().runningOn(id) == 0)
-                    .flatMap(id -> context.findByOutput(Kinds.NODE, "node_id", id).stream())
+                    .flatMap(id -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream())
                     .sorted()
                     .limit(Math.max(MAX_NODES_PER_SERVICE, service.status().runningOn(nodeId)))
                     .forEach(node -> servicesByNode
@@ -86,11 +90,7 @@ final class ImagePrefetch {
 
     /** Adds the default tag if there is none, because the engine would pull every tag. */
     private static ImageName imageOf(DisplacedService service) {
-        String name = service.spec()
-                .path("TaskTemplate")
-                .path("ContainerSpec")
-                .path("Image")
-                .asString("");
+        String name = service.service().image();
         return new ImageName(name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest");
     }
 
@@ -101,7 +101,7 @@ final class ImagePrefetch {
                 .findByOutput(Kinds.SERVICE, "service_id", service.status().id())
                 .stream()
                 .anyMatch(address -> context.observed(address) instanceof Observed.Present present
-                        && Values.boolOf(present.values(), "registry_auth").orElse(true));
+                        && ServiceSpec.of(present.values()).registryAuth());
         return shared ? Registry.authFor(context, image) : RegistryAuth.NONE;
     }
 }

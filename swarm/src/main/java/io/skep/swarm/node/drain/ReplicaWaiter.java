@@ -4,7 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.DrainReason;
+import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.ReplicaStatus;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,9 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.NodeDocument;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes a snapshot of the services before a node is drained, as the baseline for later checks. If an earlier run took a
@@ -45,14 +46,14 @@ public record SnapshotServices(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
-        if (id.isEmpty() || Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (id.isEmpty() || Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
-        Optional<ObjectNode> entry = Managers.execute(context, manager -> manager.find(NodeDocument.path(id.get())));
+        Optional<NodeView> entry = Managers.execute(context, manager -> manager.findNode(id.get()));
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
-        String availability = entry.get().path("Spec").path("Availability").asString("");
+        String availability = entry.get().availability();
         boolean leftDrained = !availability.equals("active")
                 && PreDrainSnapshot.fromOutputs(context.outputs(address))
                         .filter(earlier -> !earlier.availability().equals(availability))
@@ -83,12 +84,11 @@ public record SnapshotServices(Address address) implements Step {
     private SortedSet<String> degradedServicesOn(ApplyContext context, String id)
             throws RemoteException, InterruptedException {
         TreeSet<String> serviceIds = new TreeSet<>();
-        List<ObjectNode> tasks = Managers.execute(
-                context, manager -> manager.list(ApiPath.to("/tasks").withFilters(Map.of("node", List.of(id)))));
-        for (ObjectNode task : tasks) {
-            if (ACTIVE_DESIRED_STATES.contains(task.path("DesiredState").asString(""))
-                    && !ReplicaStatus.isRunning(task)) {
-                String serviceId = task.path("ServiceID").asString("");
+        List<SwarmTask> tasks =
+                Managers.execute(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
+        for (SwarmTask task : tasks) {
+            if (ACTIVE_DESIRED_STATES.contains(task.desiredState()) && !task.isRunning()) {
+                String serviceId = task.serviceId();
                 if (serviceIds.add(serviceId)) {
                     context.progress(
                             "warning: a task of " + describeService(context, serviceId) + " on " + address.label()
@@ -101,8 +101,9 @@ public record SnapshotServices(Address address) implements Step {
 
     private static String describeService(ApplyContext context, String serviceId)
             throws RemoteException, InterruptedException {
-        return Managers.execute(context, manager -> manager.find(ApiPath.to("/services", serviceId)))
-                .map(found -> "service " + found.path("Spec").path("Name").asString(serviceId))
-                .orElse("service " + serviceId);
+        return "service "
+                + Managers.execute(context, manager -> SwarmService.find(manager, serviceId))
+                        .map(SwarmService::name)
+                        .orElse(serviceId);
     }
 }

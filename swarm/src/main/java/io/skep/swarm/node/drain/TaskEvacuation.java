@@ -5,12 +5,14 @@ import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.UpgradePolicy;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.node.model.DrainReason;
-import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Moves the tasks off a node. Services that may surge start their extra tasks before the node's tasks are stopped. If
@@ -20,7 +22,7 @@ import java.util.List;
  * @param address the address of the node
  * @param surge which services may start extra tasks, as defined by {@link UpgradePolicy}
  */
-public record TaskEvacuation(Address address, String surge, DrainReason drainReason) {
+public record TaskEvacuation(Address address, String surge, TaskEvacuation.DrainReason drainReason) {
 
     /** The outcome of a drain that is refused because a service would lose tasks without getting replacements. */
     static final String REFUSED = "refused";
@@ -68,11 +70,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
     static void setAvailability(ApplyContext context, String nodeId, String availability)
             throws RemoteException, InterruptedException {
         Managers.execute(
-                context,
-                manager -> manager.updateSpec(
-                        NodeDocument.path(nodeId),
-                        NodeDocument.updatePath(nodeId),
-                        current -> current.put("Availability", availability)));
+                context, manager -> manager.updateNode(nodeId, current -> current.put("Availability", availability)));
     }
 
     private boolean maySurge(ReplicaStatus service) {
@@ -114,5 +112,115 @@ public record TaskEvacuation(Address address, String surge, DrainReason drainRea
             case ENGINE -> new RemoteException(message, false);
             case DRAIN -> new ConvergenceException(message, REFUSED);
         };
+    }
+
+    /** Why a node is drained. Determines the advice that is shown when the drain fails. */
+    public enum DrainReason {
+        /** An apply changes the node's engine, and the node accepts tasks again afterward. */
+        ENGINE(
+                ". The upgrade has stopped. Fix the problem, or revert the change in the topology",
+                ". The upgrade has stopped. Add capacity for an extra task, or set upgrade { surge = \"none\" } in the swarm"
+                        + " block"),
+        /** The user requested the drain. */
+        DRAIN(
+                ". Fix the problem, or run `skep activate` to put the node back in service",
+                ". Add capacity for an extra task, or run `skep drain` with -surge=none to stop the node's tasks first");
+
+        private final String timeoutAdvice;
+        private final String capacityAdvice;
+
+        DrainReason(String timeoutAdvice, String capacityAdvice) {
+            this.timeoutAdvice = timeoutAdvice;
+            this.capacityAdvice = capacityAdvice;
+        }
+
+        /** Returns the advice to append to a message when tasks do not start on other nodes. */
+        public String timeoutAdvice() {
+            return timeoutAdvice;
+        }
+
+        /** Returns the advice to append to a message when no node can run an extra task. */
+        public String capacityAdvice() {
+            return capacityAdvice;
+        }
+    }
+
+    /**
+     * Temporarily scales up the services on a node that is about to be drained, by the number of tasks that each has there.
+     * This is needed because Swarm stops a drained task before it starts the replacement. Only services that this state
+     * created or imported are scaled.
+     *
+     * <p>A label on each service records the number of extra replicas. That makes the operation safe after a lost response
+     * or an interrupted run, and when several nodes are drained at once.
+     *
+     * @param nodeId the ID of the node that is being drained
+     * @param services the status of the services before the surge
+     */
+    record Surge(String nodeId, List<ReplicaStatus> services) {
+
+        /**
+         * Adds the extra replicas and records their number in a label. A service that already has the label is left
+         * unchanged.
+         */
+        void scaleUp(ApplyContext context) throws RemoteException, InterruptedException {
+            for (ReplicaStatus service : services) {
+                long extra = service.runningOn(nodeId);
+                context.progress(
+                        "scaling up service " + service.name() + " by " + extra + " before the node is drained");
+                updateReplicas(context, service, (replicas, labels) -> {
+                    if (labels.has(labelKey())) {
+                        return replicas;
+                    }
+                    labels.put(labelKey(), Long.toString(extra));
+                    return replicas + extra;
+                });
+            }
+        }
+
+        /** Returns whether the service is part of this surge. */
+        boolean includes(ReplicaStatus service) {
+            return services.stream().anyMatch(included -> included.id().equals(service.id()));
+        }
+
+        /**
+         * Removes the extra replicas that the labels record. When scaling down, Swarm first removes tasks that are not
+         * running.
+         */
+        void scaleDown(ApplyContext context) throws RemoteException, InterruptedException {
+            for (ReplicaStatus service : services) {
+                updateReplicas(context, service, (replicas, labels) -> {
+                    long extra = labels.path(labelKey()).asLong(0);
+                    labels.remove(labelKey());
+                    return replicas - extra;
+                });
+            }
+        }
+
+        /** Computes the new replica count from the current one. May also modify the labels. */
+        private interface ReplicaUpdate {
+            long apply(long replicas, ObjectNode labels);
+        }
+
+        private String labelKey() {
+            return OwnerLabels.SURGE_PREFIX + nodeId;
+        }
+
+        private static void updateReplicas(ApplyContext context, ReplicaStatus service, ReplicaUpdate update)
+                throws RemoteException, InterruptedException {
+            ApiPath path = ApiPath.to("/services", service.id());
+            Managers.execute(context, manager -> {
+                if (manager.find(path).isPresent()) {
+                    manager.updateSpec(path, ApiPath.to("/services", service.id(), "update"), spec -> {
+                        ObjectNode replicated = DocumentWriter.getOrCreateObject(
+                                DocumentWriter.getOrCreateObject(spec, "Mode"), "Replicated");
+                        long current = replicated.path("Replicas").asLong(0);
+                        replicated.put(
+                                "Replicas", update.apply(current, DocumentWriter.getOrCreateObject(spec, "Labels")));
+                        return spec;
+                    });
+                }
+                return true;
+            });
+        }
     }
 }

@@ -6,10 +6,10 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -43,42 +43,29 @@ public record ApplyNodeSettings(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
         Entries desired = context.resolve(spec);
-        Managers.execute(
-                context,
-                manager -> manager.updateSpec(
-                        NodeDocument.path(id),
-                        NodeDocument.updatePath(id),
-                        current -> patch(current, desired, removedLabels)));
+        boolean isManager = NodeSpec.of(desired).isManager();
+        Managers.execute(context, manager -> manager.updateNode(id, current -> patch(current, desired)));
         return context.poll(
                 READY_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> outputsIfReady(
-                                Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))),
-                                desired)
-                        .map(outputs -> outputs.overlaidWith(ManualDrain.clearIfSet(context.outputs(address)))));
+                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
+                        .filter(node -> node.isReady() && (!isManager || node.isReachable()))
+                        .map(node -> NodeDocument.outputs(node)
+                                .overlaidWith(ManualDrain.clearIfSet(context.outputs(address)))));
     }
 
-    static ObjectNode patch(ObjectNode current, Entries desired, Entries removedLabels) {
+    private ObjectNode patch(ObjectNode current, Entries desired) {
+        NodeSpec settings = NodeSpec.of(desired);
         ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
         OwnerLabels.remove(labels, removedLabels);
-        Values.textMapOf(desired, "labels").forEach(labels::put);
-        if (Values.boolOf(desired, NodeDocument.EXCLUSIVE).orElse(false)) {
-            labels.retain(Values.textMapOf(desired, "labels").keySet());
+        settings.labels().forEach(labels::put);
+        if (settings.exclusive()) {
+            labels.retain(settings.labels().keySet());
         }
         new DocumentWriter(desired, current).text("availability", "Availability");
-        if (Values.textOf(desired, "role").filter(NodeDocument.MANAGER::equals).isPresent()) {
-            current.put("Role", NodeDocument.MANAGER);
+        if (settings.isManager()) {
+            current.put("Role", NodeSpec.MANAGER);
         }
         return current;
-    }
-
-    private static Optional<Entries> outputsIfReady(ObjectNode entry, Entries desired) {
-        boolean manager = Values.textOf(desired, "role")
-                .filter(NodeDocument.MANAGER::equals)
-                .isPresent();
-        return Optional.of(entry)
-                .filter(node -> NodeDocument.state(node).equals("ready"))
-                .filter(node -> !manager || NodeDocument.isReachable(node))
-                .map(NodeDocument::outputs);
     }
 }

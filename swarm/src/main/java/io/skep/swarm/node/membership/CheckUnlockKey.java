@@ -33,7 +33,7 @@ public record CheckUnlockKey(Address address) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
         if (id.isEmpty()
-                || Managers.find(context) instanceof Managers.SearchResult.NoSwarm
+                || Managers.hasNoSwarm(context)
                 || !Quorum.read(context, id.get()).isLastManager()) {
             return Entries.NONE;
         }

@@ -7,12 +7,13 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
@@ -48,7 +49,7 @@ public record DemoteNode(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String id = NodeDocument.requiredId(context, address);
@@ -57,18 +58,13 @@ public record DemoteNode(
             return handleLastManager(context);
         }
         if (quorum.departingIsManager()) {
-            Managers.execute(
-                    context,
-                    manager -> manager.updateSpec(
-                            NodeDocument.path(id),
-                            NodeDocument.updatePath(id),
-                            current -> current.put("Role", "worker")));
+            Managers.execute(context, manager -> manager.setNodeRole(id, NodeSpec.WORKER));
         }
         return context.poll(
                 DEMOTION_TIMEOUT,
                 address.label() + ": the demotion did not take effect",
-                () -> Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)))
-                        .map(entry -> outputsIfDemoted(entry))
+                () -> Managers.executeOnce(context, manager -> manager.findNode(id))
+                        .map(DemoteNode::outputsIfDemoted)
                         .orElse(Optional.of(Entries.NONE)));
     }
 
@@ -83,10 +79,9 @@ public record DemoteNode(
         return Entries.NONE;
     }
 
-    private static Optional<Entries> outputsIfDemoted(ObjectNode entry) {
-        boolean stillManager = entry.has("ManagerStatus") || NodeDocument.isManager(entry);
-        return stillManager
-                ? Optional.empty()
-                : Optional.of(NodeDocument.outputs(entry).with("role", Values.text("worker")));
+    private static Optional<Entries> outputsIfDemoted(NodeView entry) {
+        return Optional.of(entry)
+                .filter(NodeView::isWorker)
+                .map(node -> NodeDocument.outputs(node).with("role", Values.text(NodeSpec.WORKER)));
     }
 }

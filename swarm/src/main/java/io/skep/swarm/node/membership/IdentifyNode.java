@@ -35,6 +35,6 @@ public record IdentifyNode(Address address) implements Step {
             // A locked engine cannot report its node ID, but the ID is already in the state.
             return Entries.NONE;
         }
-        return NodeDocument.outputs(engine.getObject(NodeDocument.path(membership.nodeId())));
+        return NodeDocument.outputs(engine.node(membership.nodeId()));
     }
 }

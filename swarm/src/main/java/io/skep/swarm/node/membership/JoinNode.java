@@ -6,25 +6,24 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.ForeignSwarm;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
+import io.skep.swarm.manager.SwarmDirectory;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Joins a host to the swarm unless it is already a member. The join token is fetched from a manager and used only in
@@ -41,7 +40,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Join " + address.label() + " as " + Values.textOf(spec, "role").orElse("worker");
+        return "Join " + address.label() + " as "
+                + (NodeSpec.of(spec).isManager() ? NodeSpec.MANAGER : NodeSpec.WORKER);
     }
 
     @Override
@@ -58,7 +58,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         if (!before.isInactive() && FormerMember.leave(context, address, before)) {
             before = before.afterLeaving();
         } else if (!before.isInactive() && !isMember(context, engine, before)) {
-            engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
+            engine.leaveSwarm(true);
             before = before.afterLeaving();
         }
         List<StaleAddress> staleAddresses = before.isInactive() ? StaleAddress.findAll(context) : List.of();
@@ -77,7 +77,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         Entries outputs = context.poll(
                 JOIN_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> outputsIfReady(context, id));
+                () -> NodeDocument.outputsIfUp(context, id));
         // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
         // redirects were added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
@@ -87,11 +87,11 @@ public record JoinNode(Address address, Entries spec) implements Step {
     }
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
-        String role = Values.textOf(spec, "role").orElse("worker");
+
         NodeAddresses addresses = NodeAddresses.of(context, address.host(), spec);
-        String availability =
-                Values.textOf(context.resolve(spec), "availability").orElse("active");
-        JoinParameters parameters = JoinParameters.fetch(context, role);
+        String availability = NodeSpec.of(context.resolve(spec)).availability();
+        JoinParameters parameters =
+                JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
         try {
             engine.post(ApiPath.to("/swarm/join"), parameters.joinRequest(addresses, availability));
         } catch (EngineError e) {
@@ -119,8 +119,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
-                && Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
-                        .isPresent();
+                && Managers.execute(context, manager -> manager.findNode(id)).isPresent();
         if (known && membership.isActive()) {
             return true;
         }
@@ -130,10 +129,10 @@ public record JoinNode(Address address, Entries spec) implements Step {
             context.progress("The managers no longer know " + address.label() + ". The host will leave and rejoin");
             return false;
         }
-        String detail = membership.error().isEmpty() ? "" : ": " + membership.error();
+
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
-        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.state() + detail + ")", false)
-                .advising(ForeignSwarm.nextSteps(context, address, membership));
+        throw new RemoteException(engine.host() + ": " + problem + " (" + membership.describeState() + ")", false)
+                .advising(SwarmDirectory.stepsToLeave(context, address, membership));
     }
 
     /** A manager whose Raft log is damaged reports the same state as a host whose join failed. */
@@ -153,19 +152,11 @@ public record JoinNode(Address address, Entries spec) implements Step {
     }
 
     private Optional<String> nodeIdIfJoined(Membership membership) throws RemoteException {
-        if (membership.state().equals("error") || membership.state().equals("locked")) {
+        if (membership.isBroken() || membership.isLocked()) {
             throw new RemoteException(
                     address.label() + ": joining the swarm failed (" + membership.state() + "): " + membership.error(),
                     false);
         }
         return Optional.of(membership.nodeId()).filter(id -> membership.isActive() && !id.isEmpty());
-    }
-
-    private Optional<Entries> outputsIfReady(ApplyContext context, String id)
-            throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)));
-        return entry.filter(node -> NodeDocument.state(node).equals("ready"))
-                .filter(node -> !NodeDocument.isManager(node) || NodeDocument.isReachable(node))
-                .map(NodeDocument::outputs);
     }
 }

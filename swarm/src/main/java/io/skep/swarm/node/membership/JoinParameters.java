@@ -3,61 +3,57 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
-import io.skep.swarm.node.model.NodeDocument;
-import java.util.ArrayList;
+import io.skep.swarm.manager.SwarmOutputs;
 import java.util.List;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a host needs to join the swarm: a join token whose CA digest has been verified, and the managers' addresses. */
-record JoinParameters(JoinToken token, List<String> managers) {
+/**
+ * What a host needs to join the swarm: a join token whose CA digest has been verified, and the managers' addresses. The
+ * token is fetched just before it is used. It is never stored, and {@code toString} does not reveal it.
+ */
+record JoinParameters(String token, List<String> managers) {
+    private static final Pattern TOKEN = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
 
     JoinParameters {
         managers = List.copyOf(managers);
     }
 
     /** Fetches the join token for a role from a manager, and verifies that it belongs to the swarm in the state. */
-    static JoinParameters fetch(ApplyContext context, String role) throws RemoteException, InterruptedException {
-        return Managers.execute(context, manager -> readFrom(manager, context, role));
+    static JoinParameters fetch(ApplyContext context, boolean asManager) throws RemoteException, InterruptedException {
+        return Managers.execute(context, manager -> readFrom(manager, context, asManager));
     }
 
-    private static JoinParameters readFrom(EngineApi manager, ApplyContext context, String role)
+    private static JoinParameters readFrom(EngineApi manager, ApplyContext context, boolean asManager)
             throws RemoteException, InterruptedException {
-        JsonNode tokens = manager.getObject(ApiPath.to("/swarm")).path("JoinTokens");
-        JoinToken token;
-        try {
-            token = JoinToken.parse(tokens.path(role.equals(NodeDocument.MANAGER) ? "Manager" : "Worker")
-                    .asString(""));
-        } catch (IllegalArgumentException e) {
-            throw new RemoteException(manager.host() + ": " + e.getMessage(), false);
+        Matcher token = TOKEN.matcher(manager.swarm().joinToken(asManager));
+        if (!token.matches()) {
+            throw new RemoteException(manager.host() + ": the manager returned an invalid join token", false);
         }
-        verifyCa(manager, context, token);
-        List<String> managers = new ArrayList<>();
-        // List only the managers: a swarm may have thousands of nodes, and each of them makes this request.
-        ApiPath path = ApiPath.to("/nodes").withFilters(Map.of("role", List.of(NodeDocument.MANAGER)));
-        for (ObjectNode entry : manager.list(path)) {
-            if (NodeDocument.isReachable(entry)) {
-                managers.add(entry.path("ManagerStatus").path("Addr").asString(""));
-            }
-        }
-        return new JoinParameters(token, managers);
+        verifyCa(manager, context, token.group(1));
+        return new JoinParameters(
+                token.group(),
+                manager.managerNodes().stream()
+                        .filter(NodeView::isReachable)
+                        .map(NodeView::raftAddress)
+                        .toList());
     }
 
-    private static void verifyCa(EngineApi manager, ApplyContext context, JoinToken token)
+    private static void verifyCa(EngineApi manager, ApplyContext context, String digest)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
         String root = membership.cluster().trustRoot();
-        String expected = Cluster.caDigest(context).orElseGet(() -> Cluster.digest(root));
-        if (!token.digest().equals(expected) || !Cluster.digest(root).equals(expected)) {
+        String expected = SwarmOutputs.stored(context).caDigest().orElseGet(() -> Cluster.digest(root));
+        if (!digest.equals(expected) || !Cluster.digest(root).equals(expected)) {
             throw new RemoteException(
-                    manager.host() + ": the join token belongs to another certificate authority (" + token.digest()
+                    manager.host() + ": the join token belongs to another certificate authority (" + digest
                             + ") than the swarm's (" + expected
                             + "). The CA may have just been rotated. The next plan reads the new one",
                     false);
@@ -68,7 +64,7 @@ record JoinParameters(JoinToken token, List<String> managers) {
     ObjectNode joinRequest(NodeAddresses addresses, String availability) {
         ObjectNode document = addresses.toRequestBody();
         DocumentWriter.putList(document, "RemoteAddrs", managers);
-        document.put("JoinToken", token.reveal());
+        document.put("JoinToken", token);
         document.put("Availability", availability);
         return document;
     }

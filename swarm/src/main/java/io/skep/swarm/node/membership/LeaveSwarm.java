@@ -2,26 +2,25 @@ package io.skep.swarm.node.membership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.LeaveCheck;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import io.skep.swarm.service.ServiceType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes a host leave the swarm. A host that stays unreachable is skipped, and its node entry is removed anyway. When
@@ -47,7 +46,7 @@ public record LeaveSwarm(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Optional<Membership> before = LeaveCheck.readMembership(context, target());
+        Optional<Membership> before = Membership.beforeLeaving(context, target());
         if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
         }
@@ -77,7 +76,7 @@ public record LeaveSwarm(
             checkLastManagerMayLeave(context, engine, storedId.get());
         }
         boolean force = membership.isManager() || !membership.isActive();
-        engine.post(ApiPath.to("/swarm/leave").with("force", Boolean.toString(force)));
+        engine.leaveSwarm(force);
         return Entries.NONE;
     }
 
@@ -87,9 +86,9 @@ public record LeaveSwarm(
      */
     private static boolean isOutOfContact(ApplyContext context, String id)
             throws RemoteException, InterruptedException {
-        return Managers.find(context) instanceof Managers.SearchResult.NoSwarm
-                || Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
-                        .filter(entry -> NodeDocument.state(entry).equals("ready"))
+        return Managers.hasNoSwarm(context)
+                || Managers.execute(context, manager -> manager.findNode(id))
+                        .filter(NodeView::isReady)
                         .isEmpty();
     }
 
@@ -98,29 +97,33 @@ public record LeaveSwarm(
      * later.
      */
     private static boolean isDemoted(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        return Managers.execute(context, manager -> manager.find(NodeDocument.path(id)))
-                .filter(entry -> !entry.has("ManagerStatus") && !NodeDocument.isManager(entry))
+        return Managers.execute(context, manager -> manager.findNode(id))
+                .filter(NodeView::isWorker)
                 .isPresent();
     }
 
     private void checkLastManagerMayLeave(ApplyContext context, EngineApi engine, String id)
             throws RemoteException, InterruptedException {
-        Quorum quorum = Quorum.of(engine.list(ApiPath.to("/nodes")), id);
+        Quorum quorum = Quorum.of(engine.nodes(), id);
         if (swarmFate.equals(DemoteNode.SWARM_STAYS) || quorum.remaining() > 0) {
             throw new RemoteException(
                     "The manager " + address.label() + " cannot leave the swarm before it is demoted", false);
         }
-        List<String> unmanaged = new ArrayList<>();
-        for (ObjectNode service : engine.list(ApiPath.to("/services"))) {
-            if (!ServiceType.isManaged(context, new SwarmService(service))) {
-                unmanaged.add(service.path("Spec").path("Name").asString("?"));
-            }
-        }
+        List<String> unmanaged = unmanagedServices(context, engine);
         if (!unmanaged.isEmpty()) {
             throw new RemoteException(
                     "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: "
                             + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
                     false);
         }
+    }
+
+    /** Returns the names of the services that keep the swarm from being dissolved. */
+    public static List<String> unmanagedServices(ReadContext context, EngineReader manager)
+            throws RemoteException, InterruptedException {
+        return SwarmService.list(manager).stream()
+                .filter(service -> !ServiceType.isManaged(context, service))
+                .map(SwarmService::name)
+                .toList();
     }
 }

@@ -5,7 +5,8 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.List;
@@ -73,9 +74,9 @@ public final class OverlayProbe {
 
     private static List<Address> peers(ApplyContext context, Address node)
             throws RemoteException, InterruptedException {
-        Set<String> readyIds = Managers.execute(context, manager -> manager.list(ApiPath.to("/nodes"))).stream()
-                .filter(each -> each.path("Status").path("State").asString("").equals("ready"))
-                .map(each -> each.path("ID").asString(""))
+        Set<String> readyIds = Managers.execute(context, EngineApi::nodes).stream()
+                .filter(NodeView::isReady)
+                .map(NodeView::id)
                 .collect(Collectors.toSet());
         return context.outputs(Kinds.NODE).keySet().stream()
                 .filter(peer -> !peer.equals(node))

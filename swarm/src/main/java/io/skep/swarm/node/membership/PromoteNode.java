@@ -5,7 +5,9 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,21 +31,18 @@ public record PromoteNode(Address address) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
         Managers.execute(context, manager -> {
-            if (!NodeDocument.state(manager.getObject(NodeDocument.path(id))).equals("ready")) {
+            if (!manager.node(id).isReady()) {
                 throw new RemoteException(
                         address.label() + " is down. If it were promoted now, it would count as an unreachable manager",
                         true);
             }
-            return manager.updateSpec(
-                    NodeDocument.path(id),
-                    NodeDocument.updatePath(id),
-                    current -> current.put("Role", NodeDocument.MANAGER));
+            return manager.setNodeRole(id, NodeSpec.MANAGER);
         });
         return context.poll(
                 PROMOTION_TIMEOUT,
                 address.label() + ": the promoted node did not become reachable as a manager",
-                () -> Optional.of(Managers.executeOnce(context, manager -> manager.getObject(NodeDocument.path(id))))
-                        .filter(NodeDocument::isReachable)
+                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
+                        .filter(NodeView::isReachable)
                         .map(NodeDocument::outputs));
     }
 }

@@ -5,21 +5,19 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Removes the orphaned node entries of an earlier join whose host disappeared before its node ID was stored. An entry
@@ -41,7 +39,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String currentNodeId = context.observed(address.host()) instanceof Observed.Absent
@@ -51,21 +49,20 @@ public record RemoveBrokenJoin(Address address) implements Step {
                 context, manager -> removeEntries(manager, findOrphans(manager, context, address, currentNodeId)));
     }
 
-    private Entries removeEntries(EngineApi manager, List<ObjectNode> orphans)
+    private Entries removeEntries(EngineApi manager, List<NodeView> orphans)
             throws RemoteException, InterruptedException {
-        if (!orphans.stream().map(NodeDocument::state).allMatch("down"::equals)) {
+        if (!orphans.stream().allMatch(NodeView::isDown)) {
             throw new RemoteException(
                     "the managers do not know yet whether a previous node of " + address.label() + " is down", true);
         }
-        for (ObjectNode entry : orphans) {
-            String id = entry.path("ID").asString("");
-            if (NodeDocument.isManager(entry)) {
+        for (NodeView entry : orphans) {
+            String id = entry.id();
+            if (entry.isManager()) {
                 // A Raft member must be demoted before it is removed. This one is down, so the quorum does not depend
                 // on it.
-                manager.updateSpec(
-                        NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", "worker"));
+                manager.setNodeRole(id, NodeSpec.WORKER);
             }
-            manager.delete(NodeDocument.path(id).with("force", "true"));
+            manager.removeNode(id);
         }
         return Entries.NONE;
     }
@@ -76,22 +73,16 @@ public record RemoveBrokenJoin(Address address) implements Step {
      *
      * @param currentNodeId the host's current node ID; empty if the host is not a node
      */
-    public static List<ObjectNode> findOrphans(
+    public static List<NodeView> findOrphans(
             EngineReader manager, ReadContext context, Address node, String currentNodeId)
             throws RemoteException, InterruptedException {
-        String hostname = Values.textOf(context.outputs(node.host()), "name").orElseGet(() -> node.label());
-        Set<String> knownIds = new TreeSet<>(Set.of(currentNodeId));
-        context.outputs(Kinds.NODE)
-                .forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(knownIds::add));
-        return manager.list(ApiPath.to("/nodes")).stream()
-                .filter(entry -> isOrphanOf(entry, hostname)
-                        && !knownIds.contains(entry.path("ID").asString("")))
+        String hostname = HostOutputs.of(context.outputs(node.host())).nameOr(node);
+        Set<String> storedIds = NodeOutputs.nodesById(context).keySet();
+        return manager.nodes().stream()
+                .filter(entry -> entry.hostname().equals(hostname)
+                        && !entry.isReady()
+                        && entry.labels().isEmpty())
+                .filter(entry -> !entry.id().equals(currentNodeId) && !storedIds.contains(entry.id()))
                 .toList();
-    }
-
-    private static boolean isOrphanOf(ObjectNode entry, String hostname) {
-        return entry.path("Description").path("Hostname").asString("").equals(hostname)
-                && !NodeDocument.state(entry).equals("ready")
-                && entry.path("Spec").path("Labels").isEmpty();
     }
 }

@@ -10,7 +10,6 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Removes a node's entry by its stored ID, so that no orphaned entry remains. The node has already been demoted and
@@ -34,7 +33,7 @@ public record RemoveNode(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
-        if (id.isPresent() && !(Managers.find(context) instanceof Managers.SearchResult.NoSwarm)) {
+        if (id.isPresent() && !Managers.hasNoSwarm(context)) {
             context.poll(
                     REMOVAL_TIMEOUT,
                     address.label() + ": the managers did not remove the node",
@@ -45,11 +44,9 @@ public record RemoveNode(Address address) implements Step {
 
     private static Optional<Boolean> removeEntry(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(NodeDocument.path(id));
-        if (entry.isEmpty()) {
-            return Optional.of(true);
+        if (manager.findNode(id).isPresent()) {
+            manager.removeNode(id);
         }
-        manager.delete(NodeDocument.path(id).with("force", "true"));
         return Optional.of(true);
     }
 }

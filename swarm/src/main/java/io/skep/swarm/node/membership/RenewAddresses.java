@@ -7,20 +7,20 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Demotes and promotes each manager that advertises a stale address, so that it advertises its current one, and then
@@ -52,7 +52,7 @@ public record RenewAddresses(Address address) implements Step {
             renew(context, stale);
         }
         // This also runs when the step is retried after the address was renewed.
-        if (Values.textOf(context.outputs(address), "role").equals(Optional.of("worker"))) {
+        if (NodeOutputs.stored(context, address).role().equals(NodeSpec.WORKER)) {
             demoteStandIn(context);
         }
         removeRedirects(context);
@@ -68,27 +68,27 @@ public record RenewAddresses(Address address) implements Step {
         EngineApi staleManager = HostEngines.api(context, stale.node());
         String standInId = NodeDocument.requiredId(context, address);
         String id = NodeDocument.requiredId(context, stale.node());
-        boolean promoteStandIn = !NodeDocument.isManager(staleManager.getObject(NodeDocument.path(standInId)));
+        boolean promoteStandIn = !staleManager.node(standInId).isManager();
         if (promoteStandIn) {
-            setRole(staleManager, standInId, NodeDocument.MANAGER);
-            awaitRoleChange(context, address, () -> nodeIfMatches(staleManager, standInId, NodeDocument::isReachable));
+            staleManager.setNodeRole(standInId, NodeSpec.MANAGER);
+            awaitRoleChange(context, address, () -> nodeIfMatches(staleManager, standInId, NodeView::isReachable));
         }
         requireQuorum(standIn, stale, id);
-        setRole(standIn, id, "worker");
-        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.has("ManagerStatus")));
+        standIn.setNodeRole(id, NodeSpec.WORKER);
+        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.isRaftMember()));
         awaitRoleChange(
                 context,
                 stale.node(),
                 () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.isManager()));
-        setRole(standIn, id, NodeDocument.MANAGER);
-        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeDocument::isReachable));
+        standIn.setNodeRole(id, NodeSpec.MANAGER);
+        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeView::isReachable));
     }
 
     private void demoteStandIn(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
         Managers.execute(context, manager -> {
-            if (NodeDocument.isManager(manager.getObject(NodeDocument.path(id)))) {
-                setRole(manager, id, "worker");
+            if (manager.node(id).isManager()) {
+                manager.setNodeRole(id, NodeSpec.WORKER);
             }
             return id;
         });
@@ -96,12 +96,12 @@ public record RenewAddresses(Address address) implements Step {
                 context,
                 address,
                 () -> Managers.executeOnce(
-                        context, manager -> nodeIfMatches(manager, id, entry -> !entry.has("ManagerStatus"))));
+                        context, manager -> nodeIfMatches(manager, id, entry -> !entry.isRaftMember())));
     }
 
     private static void requireQuorum(EngineApi standIn, StaleAddress stale, String id)
             throws RemoteException, InterruptedException {
-        if (!Quorum.of(standIn.list(ApiPath.to("/nodes")), id).hasQuorum()) {
+        if (!Quorum.of(standIn.nodes(), id).hasQuorum()) {
             throw new RemoteException(
                     "Cannot demote and promote " + stale.node().label()
                             + " to update its address: the other managers have no quorum without it. Bring them back online first",
@@ -109,14 +109,9 @@ public record RenewAddresses(Address address) implements Step {
         }
     }
 
-    private static void setRole(EngineApi manager, String id, String role)
+    private static Optional<NodeView> nodeIfMatches(EngineApi manager, String id, Predicate<NodeView> condition)
             throws RemoteException, InterruptedException {
-        manager.updateSpec(NodeDocument.path(id), NodeDocument.updatePath(id), current -> current.put("Role", role));
-    }
-
-    private static Optional<ObjectNode> nodeIfMatches(EngineApi manager, String id, Predicate<ObjectNode> condition)
-            throws RemoteException, InterruptedException {
-        return Optional.of(manager.getObject(NodeDocument.path(id))).filter(condition);
+        return Optional.of(manager.node(id)).filter(condition);
     }
 
     private static <T> void awaitRoleChange(

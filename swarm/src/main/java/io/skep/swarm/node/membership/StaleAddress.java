@@ -5,17 +5,16 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.manager.NodeOutputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A manager that advertises an address it no longer has. When a manager is restored on another host, its Raft log keeps
@@ -33,8 +32,8 @@ public record StaleAddress(Address node, String advertised, String port, String 
      * Returns the Raft address in a node entry if it differs from the address that the node's engine reports, or empty
      * if they match.
      */
-    public static Optional<String> detect(JsonNode entry, Membership membership) {
-        String advertised = host(raftAddress(entry));
+    public static Optional<String> detect(NodeView entry, Membership membership) {
+        String advertised = host(entry.raftAddress());
         boolean comparable = !advertised.isEmpty()
                 && membership.isActive()
                 && !membership.address().isEmpty();
@@ -43,33 +42,29 @@ public record StaleAddress(Address node, String advertised, String port, String 
 
     /** Returns the stale addresses of all managers in the state that respond. */
     static List<StaleAddress> findAll(ApplyContext context) throws RemoteException, InterruptedException {
-        ApiPath managersPath = ApiPath.to("/nodes").withFilters(Map.of("role", List.of(NodeDocument.MANAGER)));
+
         List<StaleAddress> found = new ArrayList<>();
-        for (ObjectNode entry : Managers.execute(context, manager -> manager.list(managersPath))) {
-            String observedAddress = entry.path("Status").path("Addr").asString("");
-            if (!host(raftAddress(entry)).equals(observedAddress)) {
+        for (NodeView entry : Managers.execute(context, EngineApi::managerNodes)) {
+
+            if (!host(entry.raftAddress()).equals(entry.address())) {
                 checkManager(context, entry).ifPresent(found::add);
             }
         }
         return found;
     }
 
-    private static Optional<StaleAddress> checkManager(ApplyContext context, JsonNode entry)
+    private static Optional<StaleAddress> checkManager(ApplyContext context, NodeView entry)
             throws RemoteException, InterruptedException {
-        String id = entry.path("ID").asString("");
+
         for (Map.Entry<Address, Entries> node : context.outputs(Kinds.NODE).entrySet()) {
-            if (NodeDocument.id(node.getValue()).filter(id::equals).isPresent()) {
+            if (NodeOutputs.of(node.getValue()).hasId(entry.id())) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
                 return detect(entry, membership)
                         .map(advertised -> new StaleAddress(
-                                node.getKey(), advertised, port(raftAddress(entry)), membership.address()));
+                                node.getKey(), advertised, port(entry.raftAddress()), membership.address()));
             }
         }
         return Optional.empty();
-    }
-
-    private static String raftAddress(JsonNode entry) {
-        return entry.path("ManagerStatus").path("Addr").asString("");
     }
 
     private static String host(String address) {

@@ -10,7 +10,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
@@ -78,10 +77,7 @@ public record UnlockNode(Address address) implements Step {
         return context.poll(
                 TIMEOUT,
                 address.label() + ": the node did not become ready and reachable",
-                () -> Managers.executeOnce(context, manager -> manager.find(NodeDocument.path(id)))
-                        .filter(entry -> NodeDocument.state(entry).equals("ready"))
-                        .filter(entry -> !NodeDocument.isManager(entry) || NodeDocument.isReachable(entry))
-                        .map(NodeDocument::outputs));
+                () -> NodeDocument.outputsIfUp(context, id));
     }
 
     private void unlock(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {

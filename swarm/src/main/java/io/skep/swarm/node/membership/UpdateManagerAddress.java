@@ -7,12 +7,12 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
         List<Address> workers = new ArrayList<>();
         for (Address node : context.outputs(Kinds.NODE).keySet()) {
             boolean staysMember = context.observed(node) instanceof Observed.Present(Entries values, Entries _)
-                    && Values.boolOf(values, NodeDocument.JOINED).orElse(false)
+                    && ObservedNode.of(values).joined()
                     && context.observed(node.engine()) instanceof Observed.Present
                     && !context.isBeingRemoved(node);
             if (staysMember && !node.equals(manager)) {
@@ -92,9 +92,9 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
 
     private static List<Address> notReady(ApplyContext context, EngineApi manager, List<Address> nodes)
             throws RemoteException, InterruptedException {
-        Set<String> ready = manager.list(ApiPath.to("/nodes")).stream()
-                .filter(entry -> NodeDocument.state(entry).equals("ready"))
-                .map(entry -> entry.path("ID").asString(""))
+        Set<String> ready = manager.nodes().stream()
+                .filter(NodeView::isReady)
+                .map(NodeView::id)
                 .collect(Collectors.toSet());
         return nodes.stream()
                 .filter(node -> NodeDocument.storedId(context, node)

@@ -5,7 +5,10 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.swarm.manager.NodeEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,9 +19,6 @@ import java.util.Set;
  * class knows only the names of their settings. Has no side effects.
  */
 public final class EngineOutage {
-
-    public static final String ENGINE = "engine";
-    public static final String HOST = "host";
 
     /** The engine attributes whose change replaces the engine's binaries. */
     private static final Set<String> BINARY_ATTRIBUTES = Set.of("version", "source", "archive.sha256", "bundle.sha256");
@@ -37,18 +37,20 @@ public final class EngineOutage {
     /** The attributes that do not concern the running engine. Other live settings restart it if it fails to reload them. */
     private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "users");
 
-    /** The observed attribute of a running host that lists the settings whose change makes its driver reboot it. */
-    private static final String RESTARTED_BY = "restarted_by";
-
     private static final String RESTART_DESCRIPTION =
             "which restarts (the node is drained first and checked afterward)";
 
     private EngineOutage() {}
 
+    /** {@code restartedBy} lists the settings whose change makes the driver reboot a running host. */
+    private record ObservedHost(@Default("true") boolean ready, List<String> restartedBy) {
+        static final SpecReader<ObservedHost> READER = SpecReader.of(ObservedHost.class);
+    }
+
     /** Returns whether the plan interrupts the node's engine. */
     public static boolean isPlanned(PlanContext context, Address node) {
-        return describe(context.change(node.as(ENGINE))).isPresent()
-                || describe(context.change(node.as(HOST))).isPresent();
+        return describe(context.change(node.engine())).isPresent()
+                || describe(context.change(node.host())).isPresent();
     }
 
     /** Returns whether a change of an engine may restart it. An update without differences resumes an unknown one. */
@@ -66,9 +68,9 @@ public final class EngineOutage {
 
     /** Returns whether the change updates a running engine. */
     public static boolean updatesRunningEngine(Change dependency) {
-        return dependency.address().kind().equals(ENGINE)
+        return dependency.address().is(Kinds.ENGINE)
                 && dependency instanceof Change.Update engine
-                && !Values.boolOf(engine.before(), "running").equals(Optional.of(false));
+                && NodeEngine.of(engine.before()).running();
     }
 
     /**
@@ -80,8 +82,8 @@ public final class EngineOutage {
             return Optional.empty();
         }
         return switch (dependency.address().kind()) {
-            case ENGINE -> describeEngineUpdate(update);
-            case HOST -> restartsHost(update) ? Optional.of(RESTART_DESCRIPTION) : Optional.empty();
+            case Kinds.ENGINE -> describeEngineUpdate(update);
+            case Kinds.HOST -> restartsHost(update) ? Optional.of(RESTART_DESCRIPTION) : Optional.empty();
             default -> Optional.empty();
         };
     }
@@ -97,11 +99,10 @@ public final class EngineOutage {
     }
 
     private static boolean restartsHost(Change.Update host) {
-        boolean running = !Values.boolOf(host.before(), "ready").equals(Optional.of(false));
-        List<String> settings = Values.textsOf(host.before(), RESTARTED_BY);
-        return running
+        ObservedHost before = ObservedHost.READER.read(host.before());
+        return before.ready()
                 && host.differences().stream()
-                        .anyMatch(difference -> settings.stream()
+                        .anyMatch(difference -> before.restartedBy().stream()
                                 .anyMatch(setting -> difference.path().endsWith("[\"" + setting + "\"]")));
     }
 }

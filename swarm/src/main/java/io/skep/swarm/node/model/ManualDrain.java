@@ -2,10 +2,11 @@ package io.skep.swarm.node.model;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.NodeOutputs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The node output that records that a command, rather than the topology, drained the node. It is kept for as long as
@@ -14,8 +15,6 @@ import tools.jackson.databind.JsonNode;
 public final class ManualDrain {
 
     private static final String OUTPUT = "drained";
-
-    private static final String DRAIN = "drain";
 
     private ManualDrain() {}
 
@@ -39,16 +38,14 @@ public final class ManualDrain {
     }
 
     /** Adds the stored manual drain to a node's refreshed outputs if the node is still drained. */
-    public static Entries carryOver(Entries stored, JsonNode entry, Entries outputs) {
-        return drainedAt(stored).isPresent() && isDrained(entry) ? outputs.with(OUTPUT, stored.get(OUTPUT)) : outputs;
+    public static Entries carryOver(Entries stored, NodeView entry, Entries outputs) {
+        return drainedAt(stored).isPresent() && entry.availability().equals("drain")
+                ? outputs.with(OUTPUT, stored.get(OUTPUT))
+                : outputs;
     }
 
     /** Returns when a command drained the node with these outputs, or empty if none did. */
     public static Optional<String> drainedAt(Entries outputs) {
-        return Values.textOf(outputs, OUTPUT).filter(text -> !text.isEmpty());
-    }
-
-    private static boolean isDrained(JsonNode entry) {
-        return entry.path("Spec").path("Availability").asString("").equals(DRAIN);
+        return Optional.of(NodeOutputs.of(outputs).drained()).filter(text -> !text.isEmpty());
     }
 }

@@ -1,22 +1,32 @@
 package io.skep.swarm.node.model;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Converts the Engine API's node object to the node resource's attributes and outputs. Has no side effects. */
+/** Converts the Engine API's node object to the node resource's attributes and outputs. */
 public final class NodeDocument {
-    public static final String MANAGER = "manager";
+    public static final String MANAGER = NodeSpec.MANAGER;
 
     public static final String JOINED = "joined";
     public static final String LOCKED = "locked";
@@ -26,8 +36,6 @@ public final class NodeDocument {
     /** The observed value that is true if the host is a manager of a second swarm with this swarm's ID. */
     public static final String SECOND_SWARM = "second_swarm";
 
-    public static final String NODE_ID = "node_id";
-
     private NodeDocument() {}
 
     /** Returns a node's ID from the state. */
@@ -36,13 +44,7 @@ public final class NodeDocument {
     }
 
     public static Optional<String> id(Entries outputs) {
-        return Values.textOf(outputs, NODE_ID);
-    }
-
-    /** Returns whether the text is the ID or the host name of the node with these outputs. */
-    public static boolean hasIdOrHostname(Entries outputs, String text) {
-        return Values.textOf(outputs, NODE_ID).filter(text::equals).isPresent()
-                || Values.textOf(outputs, "hostname").filter(text::equals).isPresent();
+        return NodeOutputs.of(outputs).nodeId();
     }
 
     /** Returns a node's ID from the state, or throws an error that names the node. */
@@ -51,36 +53,22 @@ public final class NodeDocument {
                 .orElseThrow(() -> new RemoteException(node.label() + ": the node ID is not known yet", false));
     }
 
-    /** Returns the API path of the node. */
-    public static ApiPath path(String id) {
-        return ApiPath.to("/nodes", id);
-    }
-
-    public static ApiPath updatePath(String id) {
-        return ApiPath.to("/nodes", id, "update");
-    }
-
     /** Returns the node's attributes under their names in the spec. */
-    public static Entries observedValues(JsonNode entry, boolean joined, boolean locked, RefreshTarget target) {
-        JsonNode spec = entry.path("Spec");
+    public static Entries observedValues(NodeView entry, boolean joined, boolean locked, RefreshTarget target) {
+
         Entries reference = target.spec();
-        ObservedValues values = new ObservedValues();
+        ObservedValues values = settings(entry);
         if (locked
                 || mayBeLocked(target.desired().orElse(Entries.NONE))
                 || mayBeLocked(target.stored().orElse(Entries.NONE))) {
             values.put(LOCKED, Values.bool(locked));
         }
-        if (Values.boolOf(target.desired().orElse(reference), EXCLUSIVE).orElse(false)) {
-            values.put(OTHER_LABELS, Values.texts(unmanagedLabels(spec.path("Labels"), target)));
+        if (NodeSpec.of(target.desired().orElse(reference)).exclusive()) {
+            values.put(OTHER_LABELS, Values.texts(unmanagedLabels(entry.labels(), target)));
         }
-        return values.text("role", spec.path("Role"))
-                .text("availability", spec.path("Availability"))
-                .put("labels", OwnerLabels.userLabels(spec.path("Labels")))
-                // The API does not report these. They matter only when the node joins.
-                .put("advertise_addr", reference.get("advertise_addr"))
-                .put("listen_addr", reference.get("listen_addr"))
-                .put("data_path_addr", reference.get("data_path_addr"))
-                .put(EXCLUSIVE, reference.get(EXCLUSIVE))
+        // The API does not report these. The addresses matter only when the node joins.
+        NodeAddresses.addressAttributes(reference).entries().forEach(values::put);
+        return values.put(EXCLUSIVE, reference.get(EXCLUSIVE))
                 .put(JOINED, Values.bool(joined))
                 .entries();
     }
@@ -94,41 +82,57 @@ public final class NodeDocument {
     private static List<String> unmanagedLabels(JsonNode labels, RefreshTarget target) {
         TreeSet<String> keys =
                 new TreeSet<>(OwnerLabels.userLabels(labels).entries().keySet());
-        target.desired()
-                .ifPresent(desired ->
-                        keys.removeAll(Values.textMapOf(desired, "labels").keySet()));
-        target.stored()
-                .ifPresent(stored ->
-                        keys.removeAll(Values.textMapOf(stored, "labels").keySet()));
+        Stream.of(target.desired(), target.stored())
+                .flatMap(Optional::stream)
+                .forEach(spec -> keys.removeAll(NodeSpec.of(spec).labels().keySet()));
         return List.copyOf(keys);
     }
 
     /** Returns the outputs to store for a node. */
-    public static Entries outputs(JsonNode entry) {
-        String observedAddress = entry.path("Status").path("Addr").asString("");
-        String raftAddress = entry.path("ManagerStatus").path("Addr").asString("");
+    public static Entries outputs(NodeView entry) {
         // A leader may report its own address as 0.0.0.0. The other nodes use its Raft address.
-        String address =
-                observedAddress.isEmpty() || observedAddress.equals("0.0.0.0") ? host(raftAddress) : observedAddress;
+        String address = entry.address().isEmpty() || entry.address().equals("0.0.0.0")
+                ? host(entry.raftAddress())
+                : entry.address();
         return new ObservedValues()
-                .text(NODE_ID, entry.path("ID"))
-                .text("role", entry.path("Spec").path("Role"))
+                .put(NodeOutputs.NODE_ID, text(entry.id()))
+                .put("role", text(entry.role()))
                 .put("address", Values.text(address))
-                .text("hostname", entry.path("Description").path("Hostname"))
+                .put("hostname", text(entry.hostname()))
                 .entries();
     }
 
-    /** Returns the node's status: {@code ready}, {@code down}, {@code unknown} or {@code disconnected}. */
-    public static String state(JsonNode entry) {
-        return entry.path("Status").path("State").asString("unknown");
+    /** Returns the node's outputs once the managers report it as ready and, if it is a manager, as reachable. */
+    public static Optional<Entries> outputsIfUp(ApplyContext context, String id)
+            throws RemoteException, InterruptedException {
+        return Managers.executeOnce(context, manager -> manager.findNode(id))
+                .filter(NodeView::isUp)
+                .map(NodeDocument::outputs);
     }
 
-    public static boolean isManager(JsonNode entry) {
-        return entry.path("Spec").path("Role").asString("").equals(MANAGER);
+    /** Returns a running node as the {@code swarm} block of its host. */
+    public static AdoptedResource toResource(NodeView entry, Address host) {
+        return new AdoptedResource(
+                host.node(),
+                NodeSpec.SCHEMA,
+                new NonDefaultValues(Map.of())
+                        .filter(NodeSpec.SCHEMA, settings(entry).entries()),
+                entry.id(),
+                entry.name().isEmpty()
+                        ? List.of()
+                        : List.of("the topology language cannot express its name " + entry.name()
+                                + ", which stays unchanged"));
     }
 
-    public static boolean isReachable(JsonNode entry) {
-        return entry.path("ManagerStatus").path("Reachability").asString("").equals("reachable");
+    private static ObservedValues settings(NodeView entry) {
+        return new ObservedValues()
+                .put("role", text(entry.role()))
+                .put("availability", text(entry.availability()))
+                .put("labels", OwnerLabels.userLabels(entry.labels()));
+    }
+
+    private static Value text(String text) {
+        return text.isEmpty() ? Value.NOTHING : Values.text(text);
     }
 
     private static String host(String address) {

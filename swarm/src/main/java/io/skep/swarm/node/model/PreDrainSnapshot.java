@@ -3,6 +3,8 @@ package io.skep.swarm.node.model;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -23,13 +25,17 @@ import java.util.TreeSet;
  * @param overlayConnected whether overlay traffic flowed between the node and its peers
  */
 public record PreDrainSnapshot(
-        String availability, SortedMap<String, Long> running, List<String> degraded, boolean overlayConnected) {
+        String availability,
+        SortedMap<String, Long> running,
+        @Named(DEGRADED) List<String> degraded,
+        @Named(OVERLAY) boolean overlayConnected) {
 
     private static final String OUTPUT = "before_upgrade";
     private static final String AVAILABILITY = "availability";
     private static final String RUNNING = "running";
     private static final String DEGRADED = "lacking";
     private static final String OVERLAY = "overlay";
+    private static final SpecReader<PreDrainSnapshot> READER = SpecReader.of(PreDrainSnapshot.class);
 
     public PreDrainSnapshot {
         degraded = List.copyOf(degraded);
@@ -57,20 +63,10 @@ public record PreDrainSnapshot(
 
     /** Returns the snapshot in a node's outputs, or empty if there is none. */
     public static Optional<PreDrainSnapshot> fromOutputs(Entries outputs) {
-        Entries snapshot = Values.entriesOf(outputs, OUTPUT);
-        if (snapshot.entries().isEmpty()) {
-            return Optional.empty();
-        }
-        Entries running = Values.entriesOf(snapshot, RUNNING);
-        TreeMap<String, Long> counts = new TreeMap<>();
-        running.entries()
-                .keySet()
-                .forEach(id -> counts.put(id, Values.longOf(running, id).orElse(0L)));
-        return Optional.of(new PreDrainSnapshot(
-                Values.textOf(snapshot, AVAILABILITY).orElse(""),
-                counts,
-                Values.textsOf(snapshot, DEGRADED),
-                Values.boolOf(snapshot, OVERLAY).orElse(false)));
+        return outputs.get(OUTPUT) instanceof Entries snapshot
+                        && !snapshot.entries().isEmpty()
+                ? Optional.of(READER.read(snapshot))
+                : Optional.empty();
     }
 
     /** Returns a node's snapshot, or throws an error that names the node. */

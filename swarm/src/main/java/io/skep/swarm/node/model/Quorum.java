@@ -2,12 +2,12 @@ package io.skep.swarm.node.model;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The managers that would remain without one node, according to a single read of the node list.
@@ -71,18 +71,13 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
                 () -> Optional.of(read(context, id)).filter(Quorum::toleratesOutage));
     }
 
-    public static Quorum of(List<ObjectNode> entries, String id) {
-        int remaining = 0;
-        int reachable = 0;
-        boolean manager = false;
-        for (ObjectNode entry : entries) {
-            boolean leaving = entry.path("ID").asString("").equals(id);
-            boolean isManager = NodeDocument.isManager(entry) || entry.has("ManagerStatus");
-            manager |= leaving && isManager;
-            remaining += isManager && !leaving ? 1 : 0;
-            reachable += isManager && !leaving && NodeDocument.isReachable(entry) ? 1 : 0;
-        }
-        return new Quorum(remaining, reachable, manager);
+    public static Quorum of(List<NodeView> nodes, String id) {
+        List<NodeView> managers =
+                nodes.stream().filter(node -> !node.isWorker()).toList();
+        List<NodeView> remaining =
+                managers.stream().filter(node -> !node.id().equals(id)).toList();
+        int reachable = (int) remaining.stream().filter(NodeView::isReachable).count();
+        return new Quorum(remaining.size(), reachable, remaining.size() < managers.size());
     }
 
     /**
@@ -91,13 +86,10 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
      */
     public static Quorum read(ApplyContext context, String id) throws RemoteException, InterruptedException {
         return context.poll(TIMEOUT, "the managers did not determine the status of the nodes", () -> {
-            List<ObjectNode> entries = Managers.executeOnce(context, manager -> manager.list(ApiPath.to("/nodes")));
+            List<NodeView> entries = Managers.executeOnce(context, EngineApi::nodes);
             boolean anyUnknown = entries.stream()
-                    .anyMatch(entry -> NodeDocument.isManager(entry)
-                            && NodeDocument.state(entry).equals("unknown"));
-            boolean hasLeader = entries.stream()
-                    .anyMatch(
-                            entry -> entry.path("ManagerStatus").path("Leader").asBoolean(false));
+                    .anyMatch(entry -> entry.isManager() && entry.state().equals("unknown"));
+            boolean hasLeader = entries.stream().anyMatch(NodeView::isLeader);
             return anyUnknown || !hasLeader ? Optional.empty() : Optional.of(of(entries, id));
         });
     }

@@ -4,7 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.service.ServiceType;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The task counts of a replicated service at one point in time.
@@ -41,23 +40,19 @@ public record ReplicaStatus(
     /** Returns the status of every replicated service. Global services and jobs have no replica count to maintain. */
     public static List<ReplicaStatus> of(EngineReader manager, ReadContext context)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> tasks = manager.list(ApiPath.to("/tasks"));
+        List<SwarmTask> tasks = SwarmTask.list(manager);
         List<ReplicaStatus> statuses = new ArrayList<>();
-        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
-            JsonNode replicas =
-                    service.path("Spec").path("Mode").path("Replicated").path("Replicas");
-            if (replicas.isNumber()) {
-                statuses.add(of(service, replicas.asLong(), tasks, context));
-            }
+        for (SwarmService service : SwarmService.list(manager)) {
+            service.replicas().ifPresent(replicas -> statuses.add(of(service, replicas, tasks, context)));
         }
         return statuses;
     }
 
-    private static ReplicaStatus of(ObjectNode service, long replicas, List<ObjectNode> tasks, ReadContext context) {
-        String id = service.path("ID").asString("");
-        JsonNode spec = service.path("Spec");
+    private static ReplicaStatus of(SwarmService service, long replicas, List<SwarmTask> tasks, ReadContext context) {
+        String id = service.id();
+
         SortedMap<String, Long> surges = new TreeMap<>();
-        spec.path("Labels").properties().stream()
+        service.labels().properties().stream()
                 .filter(label -> label.getKey().startsWith(OwnerLabels.SURGE_PREFIX))
                 .forEach(label -> surges.put(
                         label.getKey().substring(OwnerLabels.SURGE_PREFIX.length()),
@@ -65,48 +60,39 @@ public record ReplicaStatus(
         SortedMap<String, Long> running = new TreeMap<>();
         Optional<String> schedulingError = Optional.empty();
         SortedMap<String, String> irreplaceable = new TreeMap<>();
-        List<ObjectNode> serviceTasks = tasks.stream()
-                .filter(task -> task.path("ServiceID").asString("").equals(id))
-                .toList();
-        for (ObjectNode task : serviceTasks) {
-            if (!task.path("DesiredState").asString("").equals("running")) {
+        List<SwarmTask> serviceTasks =
+                tasks.stream().filter(task -> task.serviceId().equals(id)).toList();
+        for (SwarmTask task : serviceTasks) {
+            if (!task.shouldRun()) {
                 continue;
             }
-            String error = task.path("Status").path("Err").asString("");
-            if (isRunning(task)) {
-                String node = task.path("NodeID").asString("");
+
+            if (task.isRunning()) {
+                String node = task.nodeId();
                 running.merge(node, 1L, Long::sum);
-                RestartPolicy.noReplacementReason(task, serviceTasks)
-                        .ifPresent(reason -> irreplaceable.put(node, reason));
-            } else if (task.path("NodeID").asString("").isEmpty() && !error.isEmpty()) {
-                schedulingError = Optional.of(error);
+                noReplacementReason(task, serviceTasks).ifPresent(reason -> irreplaceable.put(node, reason));
+            } else if (task.nodeId().isEmpty() && !task.error().isEmpty()) {
+                schedulingError = Optional.of(task.error());
             }
         }
         return new ReplicaStatus(
                 id,
-                spec.path("Name").asString(""),
+                service.name(),
                 replicas - surges.values().stream().mapToLong(Long::longValue).sum(),
                 surges,
-                ServiceType.isManaged(context, new SwarmService(service)),
-                spec.path("UpdateConfig").path("Order").asString("").equals("start-first"),
+                ServiceType.isManaged(context, service),
+                service.startsFirst(),
                 running,
                 irreplaceable,
                 schedulingError);
-    }
-
-    public static boolean isRunning(JsonNode task) {
-        return task.path("Status").path("State").asString("").equals("running");
     }
 
     /**
      * Returns a task's state, followed by Swarm's error message if there is one, such as {@code rejected No such
      * image}.
      */
-    public static String describeTask(JsonNode task) {
-        JsonNode status = task.path("Status");
-        return (status.path("State").asString("unknown") + " "
-                        + status.path("Err").asString(""))
-                .strip();
+    public static String describeTask(SwarmTask task) {
+        return ((task.state().isEmpty() ? "unknown" : task.state()) + " " + task.error()).strip();
     }
 
     /** Returns the number of tasks running on the node. */
@@ -141,5 +127,28 @@ public record ReplicaStatus(
     public String describe() {
         return name + " runs " + totalRunning() + " of " + replicas + " tasks"
                 + schedulingError.map(reason -> " (" + reason + ")").orElse("");
+    }
+
+    /**
+     * Returns why Swarm would not replace the task if it stopped, or empty if it would. It treats a drained task like one that failed.
+     *
+     * @param tasks all tasks of the service, including its history
+     */
+    private static Optional<String> noReplacementReason(SwarmTask task, List<SwarmTask> tasks) {
+        JsonNode policy = task.spec().path("RestartPolicy");
+        if (task.restartCondition().equals("none")) {
+            return Optional.of("its restart condition is \"none\"");
+        }
+        long attempts = policy.path("MaxAttempts").asLong(0);
+        // With a window, old attempts stop counting. The limit is certain to be reached only if there is no window.
+        if (attempts == 0 || policy.path("Window").asLong(0) > 0) {
+            return Optional.empty();
+        }
+        long restarts = tasks.stream()
+                        .filter(other -> other.slotNumber() == task.slotNumber()
+                                && other.spec().equals(task.spec()))
+                        .count()
+                - 1;
+        return restarts >= attempts ? Optional.of("it has used up its max_attempts of " + attempts) : Optional.empty();
     }
 }

@@ -387,9 +387,7 @@ class DrainForUpgradeTest {
     void an_engine_rollback_is_reported_after_the_node_is_active_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.context.run(drainSteps(B, "none"));
-        fleet.context.addOutputs(
-                B.as("engine"),
-                Entries.NONE.with(CheckUpgraded.ROLLBACK_REASON_OUTPUT, Values.text("b: it did not start")));
+        fleet.context.addOutputs(B.as("engine"), Entries.NONE.with("held_back", Values.text("b: it did not start")));
 
         assertThatThrownBy(() -> fleet.context.run(List.of(
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))

@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class QuorumTest {
     })
     void a_majority_of_the_remaining_managers_must_be_reachable(
             String states, int remaining, int reachable, boolean hasQuorum) {
-        List<ObjectNode> entries = new ArrayList<>();
+        List<NodeView> entries = new ArrayList<>();
         for (int index = 0; index < states.length(); index++) {
             entries.add(entry("n" + index, states.charAt(index)));
         }
@@ -54,7 +55,9 @@ class QuorumTest {
         Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.context.run(fleet.role(C, "manager", "worker"));
         fleet.context.run(fleet.role(B, "manager", "worker"));
-        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::isManager))
+        assertThat(fleet.swarmOf("a").objects("nodes").stream()
+                        .map(NodeView::new)
+                        .filter(NodeView::isManager))
                 .hasSize(1);
     }
 
@@ -95,7 +98,9 @@ class QuorumTest {
         Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=manager", "c=manager");
         fleet.swarmOf("a").forgetStates(4);
         fleet.context.run(fleet.role(C, "manager", "worker"));
-        assertThat(fleet.swarmOf("a").objects("nodes").stream().filter(NodeDocument::isManager))
+        assertThat(fleet.swarmOf("a").objects("nodes").stream()
+                        .map(NodeView::new)
+                        .filter(NodeView::isManager))
                 .hasSize(2);
     }
 
@@ -107,7 +112,7 @@ class QuorumTest {
                 .isEqualTo(Fleet.spec("manager").get("role"));
     }
 
-    private static ObjectNode entry(String id, char state) {
+    private static NodeView entry(String id, char state) {
         ObjectNode entry = EngineJson.object().put("ID", id);
         entry.set("Spec", EngineJson.object().put("Role", state == 'w' ? "worker" : "manager"));
         if (state != 'w') {
@@ -115,6 +120,6 @@ class QuorumTest {
                     "ManagerStatus",
                     EngineJson.object().put("Reachability", state == 'r' ? "reachable" : "unreachable"));
         }
-        return entry;
+        return new NodeView(entry);
     }
 }

@@ -14,7 +14,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.task.ContainerCommand;
 import io.skep.swarm.task.TaskFilter;
 import io.skep.swarm.task.TaskInfo;
@@ -84,7 +84,7 @@ public final class ExecCommand implements Callable<Integer> {
         if (all) {
             return allHosts;
         }
-        return HostSelection.resolve(access.readContext(), hostNames);
+        return HostLookup.resolve(access.readContext(), hostNames);
     }
 
     private ExitCode runOnHosts(CommandSession session, HostAccess access) throws InterruptedException {

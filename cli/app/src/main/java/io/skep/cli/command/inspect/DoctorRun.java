@@ -25,7 +25,6 @@ import io.skep.provision.doctor.ProbeEndpoint;
 import io.skep.provision.doctor.SwarmPort;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.swarm.legacy.LegacyStatus;
-import io.skep.swarm.legacy.LegacyStatusReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +75,7 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
                             .forEach(problem -> findings.add(Finding.of(problem)));
                 }
                 if (!inspection.engineVersion().isBlank()) {
-                    List<LegacyStatus> hostLegacy = LegacyStatusReader.read(context, host);
+                    List<LegacyStatus> hostLegacy = LegacyStatus.read(context, host);
                     legacy.addAll(hostLegacy);
                     checkUnmanagedLegacySwarm(name, hostLegacy).ifPresent(findings::add);
                 }

@@ -14,7 +14,7 @@ import io.skep.plans.hook.Hooks;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class ActivateCommand implements Callable<Integer> {
         }
         ReadContext context = runner.readContext(state.get());
         try {
-            DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
+            DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> inactive = operations.nodesToChange("active", context);
             // An earlier run may have activated a node and then failed in its hook.
             List<Address> nodes = operations.selected().keySet().stream()

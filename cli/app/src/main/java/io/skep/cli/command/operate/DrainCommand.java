@@ -14,7 +14,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class DrainCommand implements Callable<Integer> {
         }
         ReadContext context = runner.readContext(state.get());
         try {
-            DrainOperations operations = DrainOperations.of(context, HostSelection.resolve(context, hosts));
+            DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> nodes = operations.nodesToChange("drain", context);
             if (nodes.isEmpty()) {
                 runner.print(subjectWithVerb(operations.selected().keySet()) + " already drained. Nothing to do.");

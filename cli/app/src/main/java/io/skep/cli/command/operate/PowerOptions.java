@@ -4,7 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.manager.HostSelection;
+import io.skep.swarm.manager.HostLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -36,7 +36,7 @@ final class PowerOptions {
         if (all == !hostNames.isEmpty()) {
             throw new UserError("Specify either host names or -all.");
         }
-        return all ? new TreeSet<>(context.outputs(Kinds.HOST).keySet()) : HostSelection.resolve(context, hostNames);
+        return all ? new TreeSet<>(context.outputs(Kinds.HOST).keySet()) : HostLookup.resolve(context, hostNames);
     }
 
     /** Returns the host selection as command-line arguments, for suggesting a command. */

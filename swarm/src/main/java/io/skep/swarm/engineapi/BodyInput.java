@@ -7,21 +7,32 @@ import java.net.ProtocolException;
 import java.util.regex.Pattern;
 
 /**
- * Decodes a chunked HTTP body (RFC 9112, section 7.1) and skips its trailers. A read returns available bytes without
- * waiting for more. Not thread-safe.
+ * Reads an HTTP body that has a known length, or that is chunked (RFC 9112, section 7.1). A read returns available bytes
+ * without waiting for more. Not thread-safe.
  */
-final class ChunkedInput extends InputStream {
+final class BodyInput extends InputStream {
 
     private static final int MAX_LINE_LENGTH = 1024;
     private static final Pattern CHUNK_SIZE = Pattern.compile("[0-9a-fA-F]{1,15}");
 
     private final InputStream in;
+    private final boolean chunked;
     private long remaining;
     private boolean started;
     private boolean ended;
 
-    ChunkedInput(InputStream in) {
+    private BodyInput(InputStream in, boolean chunked, long length) {
         this.in = in;
+        this.chunked = chunked;
+        this.remaining = length;
+    }
+
+    static BodyInput chunked(InputStream in) {
+        return new BodyInput(in, true, 0);
+    }
+
+    static BodyInput ofLength(InputStream in, long length) {
+        return new BodyInput(in, false, length);
     }
 
     @Override
@@ -32,10 +43,10 @@ final class ChunkedInput extends InputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        if (!ended && remaining == 0) {
+        if (chunked && !ended && remaining == 0) {
             readChunkHeader();
         }
-        if (ended) {
+        if (remaining == 0) {
             return -1;
         }
         int count = in.read(target, offset, (int) Math.min(length, remaining));
