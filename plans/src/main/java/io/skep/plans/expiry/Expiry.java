@@ -2,9 +2,8 @@ package io.skep.plans.expiry;
 
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
-import io.skep.plans.schema.DurationSyntax;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,12 +22,23 @@ public record Expiry(Instant startedAt, Duration lifetime) {
 
     static final String STARTED_AT = "started_at";
 
+    private record Spec(Optional<Duration> expiresAfter) {
+        static final SpecReader<Spec> READER = SpecReader.of(Spec.class, ExpiryType.SCHEMA);
+    }
+
+    private record Outputs(Optional<String> startedAt) {
+        static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
+    }
+
     /** Returns the expiry that a spec and its outputs describe, or empty if the clock has not been started. */
     public static Optional<Expiry> of(Entries spec, Entries outputs) {
-        return Values.textOf(outputs, STARTED_AT)
-                .flatMap(start -> Values.textOf(spec, EXPIRES_AFTER)
-                        .flatMap(DurationSyntax::nanoseconds)
-                        .map(nanos -> new Expiry(Instant.parse(start), Duration.ofNanos(nanos))));
+        return Outputs.READER
+                .read(outputs)
+                .startedAt()
+                .flatMap(start -> Spec.READER
+                        .read(spec)
+                        .expiresAfter()
+                        .map(lifetime -> new Expiry(Instant.parse(start), lifetime)));
     }
 
     /** Returns the expiry that a resource in the state records. */

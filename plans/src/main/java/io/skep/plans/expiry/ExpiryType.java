@@ -1,5 +1,6 @@
 package io.skep.plans.expiry;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -8,15 +9,21 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 
 /** The {@code expiry} resource type. It exists only in the state, and a new lifetime keeps its starting time. */
 public final class ExpiryType implements ResourceType, Rehearsable {
+    static final Schema SCHEMA = Schema.of(Attribute.required(
+            Expiry.EXPIRES_AFTER, new Type.Duration(), "How long after its first apply the topology expires."));
 
     @Override
     public String kind() {
@@ -35,8 +42,7 @@ public final class ExpiryType implements ResourceType, Rehearsable {
 
     @Override
     public Schema schema() {
-        return Schema.of(Attribute.required(
-                Expiry.EXPIRES_AFTER, new Type.Duration(), "How long after its first apply the topology expires."));
+        return SCHEMA;
     }
 
     @Override
@@ -70,5 +76,26 @@ public final class ExpiryType implements ResourceType, Rehearsable {
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("start-expiry", StartExpiry.class);
+    }
+
+    /** Records the time from which a topology's lifetime is counted. */
+    record StartExpiry(Address address) implements Step {
+
+        @Override
+        public Address target() {
+            return address;
+        }
+
+        @Override
+        public String title() {
+            return "Start the clock for expires_after";
+        }
+
+        @Override
+        public Entries run(ApplyContext context) {
+            return Entries.NONE.with(
+                    Expiry.STARTED_AT,
+                    Values.text(context.now().truncatedTo(ChronoUnit.SECONDS).toString()));
+        }
     }
 }

@@ -1,6 +1,9 @@
 package io.skep.plans.files;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.format.HclFormatter;
+import io.skep.plans.text.SourceFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,5 +40,12 @@ public record GeneratedFiles(Path directory) {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot remove " + directory.resolve(name), e);
         }
+    }
+
+    /** Returns generated HCL as {@code skep fmt} would format it. Fails with {@link UserError} if it does not parse. */
+    public static String format(String fileName, String text) {
+        Diagnostics problems = new Diagnostics();
+        return HclFormatter.format(new SourceFile(fileName, text), problems)
+                .orElseThrow(() -> new UserError("Cannot write " + fileName + ": " + problems.list()));
     }
 }

@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
@@ -14,6 +13,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Defines the {@code hook} block. */
@@ -26,6 +26,8 @@ public final class HookBlock implements BlockType {
     static final String HOSTS = "hosts";
     static final String ENVIRONMENT = "environment";
     static final String TIMEOUT = "timeout";
+
+    private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     static final Schema SCHEMA = Schema.of(
             Attribute.required(
@@ -85,20 +87,18 @@ public final class HookBlock implements BlockType {
                 report(block, attribute, "\"" + attribute + "\" is shown in plans, so it cannot be sensitive.");
             }
         }
-        Values.textsOf(body, HOSTS).stream()
+        HookSpec spec = HookSpec.of(body);
+        spec.hosts().stream()
                 .filter(text -> Hooks.parseSelector(text).isEmpty())
                 .forEach(text -> report(
                         block,
                         HOSTS,
                         "\"" + text + "\" is not the address of a host or a module. Write it as in \"host.worker\"."));
-        Values.entriesOf(body, ENVIRONMENT).entries().keySet().stream()
-                .filter(name -> !HookScript.isVariableName(name))
+        spec.declaredEnvironment().entries().keySet().stream()
+                .filter(name -> !VARIABLE_NAME.matcher(name).matches())
                 .forEach(name -> report(
                         block, ENVIRONMENT, "\"" + name + "\" is not a valid name for an environment variable."));
-        if (Values.textOf(body, TIMEOUT)
-                .flatMap(DurationSyntax::nanoseconds)
-                .filter(nanos -> nanos == 0)
-                .isPresent()) {
+        if (spec.timeout().isZero()) {
             report(block, TIMEOUT, "\"timeout\" must be greater than zero.");
         }
         return List.of(new Resource(

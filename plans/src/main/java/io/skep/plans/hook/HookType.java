@@ -70,7 +70,7 @@ public final class HookType implements ResourceType, Pinning, Sandboxed, Rehears
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) {
         // The shell looks a name without a slash up in a PATH that the hook's environment may change.
-        if (!(desired.spec().get(HookBlock.LOCAL) instanceof Value.Items(List<Value> words))
+        if (!(HookSpec.of(desired.spec()).declaredLocal() instanceof Value.Items(List<Value> words))
                 || words.isEmpty()
                 || !(words.getFirst() instanceof Value.Text(String program))
                 || !program.contains("/")) {

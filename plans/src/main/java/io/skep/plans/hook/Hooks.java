@@ -5,7 +5,6 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -49,16 +48,11 @@ public record Hooks(SortedMap<Address, Entries> specs) {
     public List<Step> steps(HookEvent event, Address subject, String reason) {
         List<Step> steps = new ArrayList<>();
         specs.forEach((hook, spec) -> {
-            if (Values.textsOf(spec, HookBlock.ON).contains(event.keyword()) && selects(spec, subject.host())) {
+            if (HookSpec.of(spec).runsFor(event, subject.host())) {
                 steps.add(new RunHook(subject, hook, event.keyword(), reason, spec));
             }
         });
         return steps;
-    }
-
-    private static boolean selects(Entries spec, Address host) {
-        return spec.get(HookBlock.HOSTS) instanceof Value.Nothing
-                || Values.textsOf(spec, HookBlock.HOSTS).stream().anyMatch(selector -> matches(selector, host));
     }
 
     static boolean matches(String selector, Address host) {

@@ -6,7 +6,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -17,23 +17,23 @@ public final class HooksBeforeUse implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
-        Hooks.of(context).specs().forEach((hook, spec) -> {
+        Hooks.of(context).specs().forEach((hook, values) -> {
+            HookSpec spec = HookSpec.of(values);
             List<Node> runs = graph.steps().stream()
                     .filter(node ->
                             node.step() instanceof RunHook run && run.hook().equals(hook))
                     .toList();
             // The hook's own step waits for its dependencies.
             graph.steps(hook).forEach(recorded -> graph.orderAllAfter(runs, recorded));
-            SortedSet<Address> hosts = context.desiredAddresses("host");
-            Values.textOf(spec, HookBlock.RUN_ON)
-                    .map(RunHook::referencedHost)
+            SortedSet<Address> hosts = context.desiredAddresses(Kinds.HOST);
+            spec.runOnHost()
                     .filter(host -> !runs.isEmpty() && !hosts.contains(host))
                     .ifPresent(host -> diagnostics.add(Diagnostic.error(
                             "Unknown host",
                             context.describe(hook) + " runs on " + host
                                     + ", which will not exist. Correct \"run_on\".")));
             if (!graph.steps(hook).isEmpty()) {
-                Values.textsOf(spec, HookBlock.HOSTS).stream()
+                spec.hosts().stream()
                         .filter(selector -> hosts.stream().noneMatch(host -> Hooks.matches(selector, host)))
                         .forEach(selector -> diagnostics.add(Diagnostic.warning(
                                 "Hook matches no host",

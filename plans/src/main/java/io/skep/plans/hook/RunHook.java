@@ -7,13 +7,13 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.schema.DurationSyntax;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,6 +46,11 @@ public record RunHook(Address address, Address hook, String event, String reason
     private static final int EXIT_TIMED_OUT = 124;
     private static final int MAX_OUTPUT_LINES = 10;
 
+    /** What a hook is told about its node. Both are empty until the host has joined. */
+    private record HookNode(String nodeId, String role) {
+        static final SpecReader<HookNode> READER = SpecReader.of(HookNode.class);
+    }
+
     @Override
     public Address target() {
         return address;
@@ -67,9 +72,7 @@ public record RunHook(Address address, Address hook, String event, String reason
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        Entries resolved = context.resolve(spec);
-        String limit = Values.textOf(resolved, HookBlock.TIMEOUT).orElseThrow();
-        Duration timeout = Duration.ofNanos(DurationSyntax.nanoseconds(limit).orElseThrow());
+        HookSpec resolved = HookSpec.of(context.resolve(spec));
         Deque<String> lastLines = new ArrayDeque<>();
         Consumer<String> output = line -> {
             context.progress(line);
@@ -82,9 +85,9 @@ public record RunHook(Address address, Address hook, String event, String reason
         };
         int exitCode;
         try {
-            exitCode = resolved.get(HookBlock.LOCAL) instanceof Value.Nothing
-                    ? runRemotely(context, resolved, timeout, output)
-                    : runLocally(context, resolved, timeout, output);
+            exitCode = resolved.declaredLocal() instanceof Value.Nothing
+                    ? runRemotely(context, resolved, output)
+                    : runLocally(context, resolved, output);
         } catch (IOException | RemoteException e) {
             throw new UserError(hook + " could not be run for " + address.label() + ": " + e.getMessage(), e);
         }
@@ -92,7 +95,7 @@ public record RunHook(Address address, Address hook, String event, String reason
             synchronized (lastLines) {
                 throw new UserError(hook
                         + (exitCode == EXIT_TIMED_OUT
-                                ? " did not finish within " + limit
+                                ? " did not finish within " + resolved.timeoutText()
                                 : " exited with status " + exitCode)
                         + " for " + address.label() + ". Fix or remove the hook."
                         + lastLines.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
@@ -101,25 +104,24 @@ public record RunHook(Address address, Address hook, String event, String reason
         return Entries.NONE;
     }
 
-    private int runLocally(ApplyContext context, Entries resolved, Duration timeout, Consumer<String> output)
+    private int runLocally(ApplyContext context, HookSpec resolved, Consumer<String> output)
             throws IOException, InterruptedException {
-        byte[] script = HookScript.of(environment(context, resolved), Values.textsOf(resolved, HookBlock.LOCAL));
+        byte[] script = script(environment(context, resolved), resolved.local());
         return new LocalProcess(
                         List.of("sh", "-s"),
                         Optional.of(context.directory()),
                         Optional.of(script),
-                        TimeLimits.exactly(timeout),
+                        TimeLimits.exactly(resolved.timeout()),
                         output,
                         output)
                 .run()
                 .exitCode();
     }
 
-    private int runRemotely(ApplyContext context, Entries resolved, Duration timeout, Consumer<String> output)
+    private int runRemotely(ApplyContext context, HookSpec resolved, Consumer<String> output)
             throws RemoteException, InterruptedException {
-        Address host = Values.textOf(resolved, HookBlock.RUN_ON)
-                .map(RunHook::referencedHost)
-                .orElse(address.host());
+        Address host = resolved.runOnHost().orElse(address.host());
+        Duration timeout = resolved.timeout();
         // The host enforces the limit, so that the command also ends if skep is killed.
         Command shell = Command.mutating(
                         "timeout",
@@ -129,36 +131,34 @@ public record RunHook(Address address, Address hook, String event, String reason
                         "sh",
                         "-s",
                         MARKER)
-                .withInput(HookScript.of(environment(context, resolved), Values.textsOf(resolved, HookBlock.REMOTE)))
+                .withInput(script(environment(context, resolved), resolved.remote()))
                 .withTimeout(timeout.plusSeconds(30));
         return context.connect(host).run(shell, output, output);
     }
 
-    /** Returns the host that a reference stands for. Outside modules, a reference is stored without its kind. */
-    static Address referencedHost(String reference) {
-        return Hooks.parseSelector(reference)
-                .or(() -> Hooks.parseSelector("host." + reference))
-                .orElseGet(() -> Address.of(Kinds.HOST, reference));
-    }
-
-    private Map<String, String> environment(ApplyContext context, Entries resolved) {
-        Entries host = context.outputs(address.host());
-        Entries node = context.outputs(address.node());
+    private Map<String, String> environment(ApplyContext context, HookSpec resolved) {
+        HostOutputs host = HostOutputs.of(context.outputs(address.host()));
+        HookNode node = HookNode.READER.read(context.outputs(address.node()));
         Map<String, String> variables = new TreeMap<>();
         variables.put("SKEP_HOOK_EVENT", event);
         variables.put("SKEP_HOOK_REASON", reason);
         variables.put("SKEP_TOPOLOGY", context.ownership().topology());
-        variables.put("SKEP_HOST_NAME", Values.textOf(host, "name").orElse(address.label()));
-        variables.put("SKEP_HOST_ADDRESS", Values.textOf(host, "address").orElse(""));
-        variables.put(
-                "SKEP_HOST_PRIVATE_ADDRESS",
-                Values.textOf(host, "private_address").orElse(""));
-        variables.put("SKEP_NODE_ID", Values.textOf(node, "node_id").orElse(""));
-        variables.put("SKEP_NODE_ROLE", Values.textOf(node, "role").orElse(""));
-        Entries custom = Values.entriesOf(resolved, HookBlock.ENVIRONMENT);
-        custom.entries()
-                .keySet()
-                .forEach(name -> Values.textOf(custom, name).ifPresent(value -> variables.put(name, value)));
+        variables.put("SKEP_HOST_NAME", host.nameOr(address));
+        variables.put("SKEP_HOST_ADDRESS", host.address().orElse(""));
+        variables.put("SKEP_HOST_PRIVATE_ADDRESS", host.privateAddress().orElse(""));
+        variables.put("SKEP_NODE_ID", node.nodeId());
+        variables.put("SKEP_NODE_ROLE", node.role());
+        variables.putAll(resolved.environment());
         return variables;
+    }
+
+    /** Builds the script that starts a hook's command. The shell reads it from its input, which keeps values out of process lists. */
+    private static byte[] script(Map<String, String> environment, List<String> command) {
+        StringBuilder script = new StringBuilder();
+        environment.forEach((name, value) -> script.append("export ")
+                .append(Command.quote(name + "=" + value))
+                .append('\n'));
+        script.append("exec ").append(Command.quoteAll(command)).append(" < /dev/null\n");
+        return script.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

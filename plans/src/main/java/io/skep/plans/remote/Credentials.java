@@ -87,22 +87,6 @@ public record Credentials(
         }
     }
 
-    static Credentials fromOutputs(Entries outputs) {
-        return new Credentials(
-                Values.textOf(outputs, "key").map(Path::of),
-                Values.textOf(outputs, "certificate").map(Path::of),
-                Values.textOf(outputs, "agent").map(Path::of),
-                secret(outputs, "passphrase"),
-                secret(outputs, "password"),
-                secret(outputs, "sudo_password"),
-                Values.textsOf(outputs, "extra_keys").stream().map(Path::of).toList(),
-                switch (Values.textOf(outputs, "fallback_keys").orElse("")) {
-                    case "agent" -> Fallback.AGENT;
-                    case "all" -> Fallback.ALL;
-                    default -> Fallback.NONE;
-                });
-    }
-
     /** Returns the value under a key, if any, without revealing it. */
     public static Optional<Value> secret(Entries entries, String key) {
         Value value = entries.get(key);

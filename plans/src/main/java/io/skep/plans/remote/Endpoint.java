@@ -95,15 +95,7 @@ public record Endpoint(
 
     /** Parses the result of {@link #toOutputs}. Returns empty if the host has no address yet. */
     public static Optional<Endpoint> fromOutputs(Entries outputs) {
-        return Values.textOf(outputs, "address")
-                .map(address -> new Endpoint(
-                        address,
-                        Values.longOf(outputs, "port").orElse(22L).intValue(),
-                        Values.textOf(outputs, "user").orElse("root"),
-                        trustOf(outputs),
-                        Credentials.fromOutputs(outputs),
-                        jumpOf(Values.entriesOf(outputs, "via")),
-                        Values.boolOf(outputs, "legacy_algorithms").orElse(false)));
+        return EndpointOutputs.of(outputs).toEndpoint();
     }
 
     private static Entries jumpOutputs(Jump jump) {
@@ -112,26 +104,5 @@ public record Endpoint(
                 endpoint.toOutputs().with("name", new Text(name));
             case Jump.OfTopology(String host) -> Entries.NONE.with("host", new Text(host));
         };
-    }
-
-    private static Optional<Jump> jumpOf(Entries via) {
-        Optional<Jump> host = Values.textOf(via, "host").map(Jump.OfTopology::new);
-        return host.or(() -> fromOutputs(via)
-                .map(endpoint -> new Jump.Machine(Values.textOf(via, "name").orElse(endpoint.address()), endpoint)));
-    }
-
-    private static HostTrust trustOf(Entries outputs) {
-        Optional<HostTrust> line = Values.textOf(outputs, "host_key")
-                .map(current -> Values.textOf(outputs, "next_host_key")
-                        .<HostTrust>map(next -> new HostTrust.EitherKey(current, next))
-                        .orElseGet(() -> new HostTrust.PublicKey(current)));
-        Optional<HostTrust> fingerprint =
-                Values.textOf(outputs, "host_fingerprint").map(HostTrust.Fingerprint::new);
-        Optional<HostTrust> file =
-                Values.textOf(outputs, "known_hosts").map(text -> new HostTrust.KnownHosts(Path.of(text)));
-        return line.or(() -> fingerprint)
-                .or(() -> file)
-                .orElseThrow(() ->
-                        new IllegalArgumentException("the endpoint has no host_key, host_fingerprint or known_hosts"));
     }
 }

@@ -2,7 +2,6 @@ package io.skep.plans.remote;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -26,11 +25,11 @@ public record JumpResolver(Function<Address, Entries> outputs) {
     }
 
     private Entries resolveJumps(Entries hostOutputs, List<String> visited) throws RemoteException {
-        Entries via = Values.entriesOf(hostOutputs, "via");
+        Entries via = EndpointOutputs.of(hostOutputs).via();
         if (via.entries().isEmpty()) {
             return hostOutputs;
         }
-        String jumpHost = Values.textOf(via, "host").orElse("");
+        String jumpHost = EndpointOutputs.of(via).host().orElse("");
         if (jumpHost.isEmpty()) {
             return hostOutputs.with("via", resolveJumps(via, visited));
         }
@@ -42,7 +41,7 @@ public record JumpResolver(Function<Address, Entries> outputs) {
         }
         visited.add(jumpHost);
         Entries jumpOutputs = outputs.apply(Address.parse(jumpHost));
-        if (Values.textOf(jumpOutputs, "address").isEmpty()) {
+        if (EndpointOutputs.of(jumpOutputs).address().isEmpty()) {
             throw new RemoteException(
                     visited.getFirst() + " is reached through " + jumpHost + ", which has no address yet", true);
         }

@@ -12,11 +12,15 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +38,9 @@ public final class AttributeConversion {
 
     private static final Pattern MODULE_PREFIX =
             Pattern.compile("^(?:module\\.[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?\\.)+");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([kmgtp]?)(?:i?b)?");
+    private static final String SIZE_UNITS = "kmgtp";
+    private static final BigDecimal SIZE_UNIT_FACTOR = BigDecimal.valueOf(1024);
 
     private final SourceRange range;
     private final boolean mayQuoteValues;
@@ -146,7 +153,7 @@ public final class AttributeConversion {
                         .or(() -> reportMismatch(path, "a duration such as \"10s\", \"1m30s\" or \"500ms\"", value));
             case Type.Size _ ->
                 Conversions.toText(value)
-                        .flatMap(text -> SizeSyntax.parseBytes(text.text()))
+                        .flatMap(text -> parseSize(text.text()))
                         .<Value>map(Value.Numeric::new)
                         .or(() -> reportMismatch(path, "a size such as \"512m\", \"2g\" or a number of bytes", value));
             case Type.Reference _
@@ -270,5 +277,21 @@ public final class AttributeConversion {
             case Value.Nothing _, Items _, Value.Unique _, Entries _, Value.Later _, Secret _, Value.Masked _ ->
                 ValuePrinter.describeType(actual);
         };
+    }
+
+    /**
+     * Parses a size in Docker's syntax, such as {@code 512m} or {@code 1.5GiB}, whose units are powers of 1024. Returns
+     * the number of whole bytes, or empty if the text is not a size or the result does not fit in a long.
+     */
+    private static Optional<BigDecimal> parseSize(String text) {
+        Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        int power = matcher.group(2).isEmpty() ? 0 : SIZE_UNITS.indexOf(matcher.group(2)) + 1;
+        BigDecimal bytes = new BigDecimal(matcher.group(1))
+                .multiply(SIZE_UNIT_FACTOR.pow(power))
+                .setScale(0, RoundingMode.DOWN);
+        return bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0 ? Optional.of(bytes) : Optional.empty();
     }
 }

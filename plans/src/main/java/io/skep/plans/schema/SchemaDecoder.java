@@ -164,8 +164,7 @@ public final class SchemaDecoder {
         names.addAll(reservedNames);
         Diagnostic diagnostic = Diagnostic.error(
                 "Unknown attribute", title + " has no attribute \"" + name + "\".", attribute.nameRange());
-        diagnostics.add(
-                NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
+        diagnostics.add(diagnostic.suggesting(name, names));
     }
 
     private void reportUnknownBlocks(Body body, Schema schema, String title) {
@@ -256,9 +255,7 @@ public final class SchemaDecoder {
                     "There is no " + block.type() + " \"" + label + "\". Available: "
                             + quoteAll(nested.labelled().names()) + ".",
                     block.labels().getFirst().range());
-            diagnostics.add(NameSuggester.hint(label, nested.labelled().names())
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            diagnostics.add(diagnostic.suggesting(label, nested.labelled().names()));
             return Optional.empty();
         }
         TreeMap<String, Value> byLabel = new TreeMap<>();

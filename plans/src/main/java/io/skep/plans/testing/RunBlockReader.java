@@ -9,12 +9,11 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.TemplateWrap;
-import io.skep.plans.hcl.syntax.TupleConstructor;
 import io.skep.plans.testing.TestRun.Assertion;
 import io.skep.plans.testing.TestRun.Expectation;
-import io.skep.plans.text.value.NameSuggester;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,8 +117,7 @@ final class RunBlockReader {
                 "Invalid attribute",
                 "\"" + name + "\" must be one of " + String.join(", ", allowed) + ".",
                 attribute.get().expression().range());
-        problems.add(
-                NameSuggester.hint(keyword, allowed).map(diagnostic::withHint).orElse(diagnostic));
+        problems.add(diagnostic.suggesting(keyword, allowed));
         return defaultValue;
     }
 

@@ -7,7 +7,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.testing.TestRun.Expectation;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.NameSuggester;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -104,6 +103,6 @@ public final class TestReferenceValidator {
     private static Diagnostic errorWithSuggestion(
             String summary, String detail, SourceRange range, String name, Collection<String> declared) {
         Diagnostic diagnostic = Diagnostic.error(summary, detail, range);
-        return NameSuggester.hint(name, declared).map(diagnostic::withHint).orElse(diagnostic);
+        return diagnostic.suggesting(name, declared);
     }
 }

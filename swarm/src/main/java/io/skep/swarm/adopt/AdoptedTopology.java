@@ -1,6 +1,6 @@
 package io.skep.swarm.adopt;
 
-import io.skep.plans.files.GeneratedHcl;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
@@ -29,7 +29,7 @@ public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hostIds
                         resource -> text.append(importBlock(resource.address().toString(), resource.id()))));
         live.objects()
                 .forEach(resource -> text.append(importBlock(resource.address().toString(), resource.id())));
-        return GeneratedHcl.format("adopted.hcl", text.toString());
+        return GeneratedFiles.format("adopted.hcl", text.toString());
     }
 
     private static String importBlock(String to, String id) {

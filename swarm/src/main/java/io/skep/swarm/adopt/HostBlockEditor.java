@@ -1,7 +1,7 @@
 package io.skep.swarm.adopt;
 
 import io.skep.plans.failure.UserError;
-import io.skep.plans.files.GeneratedHcl;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Block;
@@ -41,7 +41,7 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
             if (file.name().endsWith(".hcl")) {
                 String text = editFile(file, byName);
                 if (!text.equals(file.text())) {
-                    changed.put(file.name(), GeneratedHcl.format(file.name(), text));
+                    changed.put(file.name(), GeneratedFiles.format(file.name(), text));
                 }
             }
         }

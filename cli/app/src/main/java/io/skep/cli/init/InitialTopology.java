@@ -2,7 +2,7 @@ package io.skep.cli.init;
 
 import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.drivers.generic.inventory.InventoryHost;
-import io.skep.plans.files.GeneratedHcl;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> 
             appendHost(text, label, machine, remainingManagers.remove(machine) ? "manager" : "worker");
         }
         text.append("swarm {}\n");
-        return GeneratedHcl.format(file, text.toString());
+        return GeneratedFiles.format(file, text.toString());
     }
 
     private static void appendHost(StringBuilder text, String label, InventoryHost machine, String role) {

@@ -5,9 +5,25 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.command.MachineActiveCommand;
+import io.skep.cli.machine.command.MachineConfigCommand;
 import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.command.MachineEnvCommand;
+import io.skep.cli.machine.command.MachineInspectCommand;
+import io.skep.cli.machine.command.MachineLsCommand;
+import io.skep.cli.machine.command.MachineMountCommand;
+import io.skep.cli.machine.command.MachinePowerCommand;
+import io.skep.cli.machine.command.MachinePropertyCommand;
+import io.skep.cli.machine.command.MachineProvisionCommand;
+import io.skep.cli.machine.command.MachineRegenerateCertsCommand;
+import io.skep.cli.machine.command.MachineRmCommand;
+import io.skep.cli.machine.command.MachineScpCommand;
+import io.skep.cli.machine.command.MachineSshCommand;
+import io.skep.cli.machine.command.MachineUpgradeCommand;
+import io.skep.cli.machine.command.MachineVersionCommand;
 import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.machine.invocation.MachineCommand;
+import io.skep.cli.machine.invocation.MachineCommand.Help;
 import io.skep.cli.machine.invocation.MachineHelp;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.plans.failure.UserError;
@@ -54,6 +70,32 @@ public final class DockerMachine {
             MachineFlag.bool("help", "Show help").withShortName("h"),
             MachineFlag.bool("version", "Print the version").withShortName("v"));
 
+    /** All commands, in the order in which the help shows them. */
+    private static final List<MachineCommand> COMMANDS = List.of(
+            new MachineActiveCommand(),
+            new MachineConfigCommand(),
+            new MachineCreateCommand(),
+            new MachineEnvCommand(),
+            new MachineInspectCommand(),
+            new MachinePropertyCommand(
+                    new Help("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names.")),
+            new MachinePowerCommand(MachinePowerCommand.PowerOperation.KILL),
+            new MachineLsCommand(),
+            new MachineProvisionCommand(),
+            new MachineRegenerateCertsCommand(),
+            new MachinePowerCommand(MachinePowerCommand.PowerOperation.RESTART),
+            new MachineRmCommand(),
+            new MachineSshCommand(),
+            new MachineScpCommand(),
+            new MachineMountCommand(),
+            new MachinePowerCommand(MachinePowerCommand.PowerOperation.START),
+            new MachinePropertyCommand(
+                    new Help("status", "Get the status of a machine", "Argument is a machine name.")),
+            new MachinePowerCommand(MachinePowerCommand.PowerOperation.STOP),
+            new MachineUpgradeCommand(),
+            new MachinePropertyCommand(new Help("url", "Get the URL of a machine", "Argument is a machine name.")),
+            new MachineVersionCommand());
+
     private final String program;
     private final CommandContext context;
     private final Optional<Path> topologyDirectory;
@@ -75,7 +117,7 @@ public final class DockerMachine {
 
     /** Prints the global flags and the list of commands. */
     public static void printHelp(String program, CommandContext context) {
-        new MachineHelp(context.out(), program).printOverview(GLOBAL_FLAGS, MachineCommands.ALL);
+        new MachineHelp(context.out(), program).printOverview(GLOBAL_FLAGS, COMMANDS);
     }
 
     /** Runs the command that the arguments name and returns the exit code. */
@@ -97,7 +139,7 @@ public final class DockerMachine {
         }
         boolean isHelpCommand = commandAndArgs.getFirst().equals("help");
         String name = isHelpCommand ? commandAndArgs.get(1) : commandAndArgs.getFirst();
-        Optional<MachineCommand> command = MachineCommands.find(name);
+        Optional<MachineCommand> command = findCommand(name);
         if (command.isEmpty()) {
             context.err()
                     .println(program + ": '" + name + "' is not a " + program + " command. See '" + program
@@ -167,8 +209,14 @@ public final class DockerMachine {
         MachineHelp help = new MachineHelp(context.out(), program);
         command.ifPresentOrElse(
                 failedCommand -> help.printCommandHelp(failedCommand, flags),
-                () -> help.printOverview(GLOBAL_FLAGS, MachineCommands.ALL));
+                () -> help.printOverview(GLOBAL_FLAGS, COMMANDS));
         context.err().println(e.getMessage());
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
+    }
+
+    private static Optional<MachineCommand> findCommand(String name) {
+        return COMMANDS.stream()
+                .filter(command -> command.help().name().equals(name))
+                .findFirst();
     }
 }

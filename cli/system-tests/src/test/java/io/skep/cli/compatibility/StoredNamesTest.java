@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.skep.cli.components.Components;
-import io.skep.plans.core.format.StoredTypeNames;
+import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.keys.KeyBundle;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
@@ -75,7 +75,7 @@ class StoredNamesTest {
     }
 
     private static SortedMap<String, Class<?>> namedTypes() {
-        SortedMap<String, Class<?>> types = new TreeMap<>(StoredTypeNames.BUILT_IN);
+        SortedMap<String, Class<?>> types = new TreeMap<>(StoredJson.BUILT_IN_TYPES);
         types.putAll(Components.real().types().stepClasses());
         return types;
     }

@@ -1,6 +1,6 @@
 package io.skep.drivers.generic.inventory;
 
-import io.skep.plans.files.GeneratedHcl;
+import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,7 +35,7 @@ public record HostBlockWriter(String user, Optional<String> key, int port, Optio
             knownHosts.ifPresent(file -> appendAttribute(text, "known_hosts", ValuePrinter.quote(file)));
             text.append("}\n}\n");
         });
-        return GeneratedHcl.format("hosts.hcl", text.toString());
+        return GeneratedFiles.format("hosts.hcl", text.toString());
     }
 
     /** Derives a valid block label from a hostname. The label is not a key of {@code taken}. */

@@ -21,6 +21,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -296,10 +298,10 @@ public final class RemoteBackendAdapter implements Backend {
     }
 
     /** Retries a request until the backend responds. Throws {@link UncheckedIOException} if the last attempt fails. */
-    <T> T withRetries(Uninterruptible.IoTask<T> request) {
+    <T> T withRetries(IoTask<T> request) {
         guard.beforeRequest();
         try {
-            return Uninterruptible.run(() -> retry(request));
+            return runUninterruptibly(() -> retry(request));
         } catch (RemoteBackend.BusyException busy) {
             throw new StateLockedException(reason(busy), busy.nextSteps().toArray(NextStep[]::new));
         } catch (IOException e) {
@@ -310,7 +312,7 @@ public final class RemoteBackendAdapter implements Backend {
         }
     }
 
-    private <T> T retry(Uninterruptible.IoTask<T> request) throws IOException {
+    private <T> T retry(IoTask<T> request) throws IOException {
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);
         Duration waitLeft = MAX_REQUESTED_WAIT;
         try {
@@ -352,5 +354,50 @@ public final class RemoteBackendAdapter implements Backend {
 
     private static String reason(IOException e) {
         return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+    }
+
+    @FunctionalInterface
+    interface IoTask<T> {
+        T call() throws IOException;
+    }
+
+    /**
+     * Runs I/O on a separate thread that is never interrupted. Interrupting a step would otherwise close the connection in
+     * use, and the state must still be written. The caller's interrupt status is preserved.
+     */
+    private static <T> T runUninterruptibly(IoTask<T> task) throws IOException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread.ofVirtual().start(() -> {
+            try {
+                result.complete(task.call());
+            } catch (IOException | RuntimeException | Error e) {
+                result.completeExceptionally(e);
+            }
+        });
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return result.get();
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } catch (ExecutionException e) {
+            throw unwrap(e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static IOException unwrap(ExecutionException e) {
+        return switch (e.getCause()) {
+            case IOException ioException -> ioException;
+            case RuntimeException runtimeException -> throw runtimeException;
+            case Error error -> throw error;
+            case null, default -> throw new IllegalStateException(e);
+        };
     }
 }

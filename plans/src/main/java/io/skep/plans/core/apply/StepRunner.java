@@ -8,7 +8,6 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.refresh.RefreshView;
-import io.skep.plans.core.runtime.BugLocation;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.runtime.Redactor;
@@ -29,14 +28,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Runs a step on an executor thread: journals its start, runs it with retries, and journals its outcome. */
 final class StepRunner {
     private static final RetryPolicy RETRY_POLICY =
             RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
     private static final int ID_LENGTH = 12;
+    private static final int MAX_FRAMES = 4;
 
     private final RefreshView view;
     private final JournalWriter journal;
@@ -119,7 +121,7 @@ final class StepRunner {
         } catch (UserError e) {
             return recordFailure(planned, FailureMessage.of(e), start, e);
         } catch (RuntimeException bug) {
-            String location = BugLocation.describe(bug);
+            String location = bugLocation(bug);
             String message = "a bug in skep: " + bug.getClass().getName() + ": " + FailureMessage.of(bug) + location;
             return recordFailure(planned, message, start, bug);
         }
@@ -250,5 +252,21 @@ final class StepRunner {
     private static Throwable causeOf(JournalWriter.WriteException journalFailure) {
         Throwable cause = journalFailure.getCause();
         return cause == null ? journalFailure : cause;
+    }
+
+    /**
+     * For a bug report, returns the innermost of skep's own stack frames as {@code (at Class.method:line, called from ...)} with a
+     * leading space, or an empty string if there are none.
+     */
+    private static String bugLocation(RuntimeException bug) {
+        return Arrays.stream(bug.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("io.skep."))
+                .limit(MAX_FRAMES)
+                .map(frame ->
+                        frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                                + frame.getMethodName() + ":" + frame.getLineNumber())
+                .collect(Collectors.collectingAndThen(
+                        Collectors.joining(", called from "),
+                        frames -> frames.isEmpty() ? "" : " (at " + frames + ")"));
     }
 }

@@ -1,8 +1,10 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.ValuePrinter;
 import java.util.SortedMap;
 
 /**
@@ -49,5 +51,22 @@ public record Topology(
     /** Returns a copy with the given name. */
     public Topology withName(String newName) {
         return new Topology(newName, resources, outputs, sources, variables, digest, directives);
+    }
+
+    /**
+     * Computes the digest that detects changes to a topology: SHA-256 over the name, length and text of each source and
+     * variable.
+     */
+    public static String digestOf(SortedMap<String, String> sources, SortedMap<String, Value> variables) {
+        StringBuilder input = new StringBuilder();
+        sources.forEach((name, text) -> appendForDigest(input, "source", name, text));
+        variables.forEach((name, value) -> appendForDigest(input, "variable", name, ValuePrinter.print(value)));
+        return Sha256.hex(input.toString());
+    }
+
+    private static void appendForDigest(StringBuilder input, String category, String name, String text) {
+        input.append(category + " " + name + " " + text.length() + "\n")
+                .append(text)
+                .append('\n');
     }
 }

@@ -77,7 +77,7 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
     }
 
     private byte[] saltBytes() {
-        byte[] bytes = Base64Decoder.decode(salt).orElse(new byte[0]);
+        byte[] bytes = EncryptionEnvelope.decodeBase64(salt).orElse(new byte[0]);
         if (!isInRange(bytes.length, SALT_BYTES, 4 * SALT_BYTES)) {
             throw new UserError("Its salt is invalid. The file was modified outside skep.");
         }

@@ -5,6 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.SecretKey;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The header and data key of one encrypted file, created by {@link StateEncryption}. Each record is bound to the entire
@@ -13,6 +17,11 @@ import javax.crypto.SecretKey;
  * <p>Thread-safe.
  */
 public final class EncryptionEnvelope {
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
     private final String header;
     private final EncryptionContext context;
     private final SecretKey dataKey;
@@ -46,7 +55,7 @@ public final class EncryptionEnvelope {
      */
     public String decrypt(long number, String line, String file) {
         Optional<byte[]> plaintext =
-                Base64Decoder.decode(line).flatMap(bytes -> AesGcm.decrypt(dataKey, bytes, associatedData(number)));
+                decodeBase64(line).flatMap(bytes -> AesGcm.decrypt(dataKey, bytes, associatedData(number)));
         return new String(
                 plaintext.orElseThrow(() -> new UserError(file + " was modified without the encryption key: record "
                         + number + " was changed or moved. Nothing was changed. Restore the file from a backup.")),
@@ -55,5 +64,23 @@ public final class EncryptionEnvelope {
 
     private String associatedData(long number) {
         return header + "\n" + number;
+    }
+
+    /**
+     * Parses a small, untrusted JSON object. Rejects duplicate keys and trailing tokens.
+     *
+     * @throws tools.jackson.core.JacksonException if it is invalid
+     */
+    static JsonNode parseJson(String text) {
+        return MAPPER.readTree(text);
+    }
+
+    /** Returns the decoded bytes, or empty if the text is not valid Base64. */
+    static Optional<byte[]> decodeBase64(String text) {
+        try {
+            return Optional.of(Base64.getDecoder().decode(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -100,7 +100,7 @@ public final class KeyProgram implements KeySource {
     }
 
     private SecretKey parseKey(JsonNode response) {
-        return Base64Decoder.decode(response.path("key").asString(""))
+        return EncryptionEnvelope.decodeBase64(response.path("key").asString(""))
                 .filter(bytes -> bytes.length == AesGcm.KEY_BYTES)
                 .map(AesGcm::key)
                 .orElseThrow(() -> failure("its response has no \"key\" of " + AesGcm.KEY_BYTES + " bytes in Base64"));
@@ -119,7 +119,7 @@ public final class KeyProgram implements KeySource {
             if (process.exitValue() != 0) {
                 throw failure("it exited with code " + process.exitValue() + formatStderr(stderr.get()));
             }
-            return EnvelopeJson.parse(new String(text, StandardCharsets.UTF_8));
+            return EncryptionEnvelope.parseJson(new String(text, StandardCharsets.UTF_8));
         } catch (TimeoutException e) {
             throw failure("it did not respond within " + timeoutSeconds + " s");
         } catch (ExecutionException e) {

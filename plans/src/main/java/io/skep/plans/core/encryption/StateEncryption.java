@@ -81,8 +81,9 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
                 fields.path("kind").asString(""),
                 fields.path("lineage").asString(""),
                 fields.path("serial").asLong(0));
-        byte[] wrappedDataKey =
-                Base64Decoder.decode(fields.path("data_key").asString("")).orElse(new byte[0]);
+        byte[] wrappedDataKey = EncryptionEnvelope.decodeBase64(
+                        fields.path("data_key").asString(""))
+                .orElse(new byte[0]);
         String associatedData = fields.without("data_key").toString();
         List<KeySource> sources = keySources();
         if (sources.isEmpty()) {
@@ -163,7 +164,7 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
 
     private static ObjectNode parseHeader(String header, String file) {
         try {
-            if (EnvelopeJson.parse(header) instanceof ObjectNode fields) {
+            if (EncryptionEnvelope.parseJson(header) instanceof ObjectNode fields) {
                 int format = fields.path("sealed").asInt(0);
                 if (format > FORMAT) {
                     throw new UserError(file + " was encrypted by a newer skep (format " + format

@@ -3,7 +3,9 @@ package io.skep.plans.core.format;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
@@ -38,7 +40,7 @@ import tools.jackson.databind.module.SimpleModule;
  * bytes. Reading is strict: unknown, missing and duplicate keys fail with a {@link
  * tools.jackson.core.JacksonException}. Thread-safe.
  *
- * <p>Type names come from {@link StoredTypeNames} and from the resource types. A record component or enum constant that
+ * <p>Type names come from {@link #BUILT_IN_TYPES} and from the resource types. A record component or enum constant that
  * is renamed keeps its stored name with {@code @JsonProperty}; {@code StoredNamesTest} fails if a stored name changes.
  */
 public final class StoredJson {
@@ -46,6 +48,29 @@ public final class StoredJson {
 
     /** Mappers cached by their step types, so that Jackson introspects each record once instead of once per apply. */
     private static final Map<SortedMap<String, Class<? extends Step>>, JsonMapper> MAPPERS = new ConcurrentHashMap<>();
+
+    /**
+     * The names of all changes, all journal entries and the planner's own steps. Other steps are named by their
+     * resource types. They are part of the file format, and must not change when a Java type is renamed.
+     */
+    public static final Map<String, Class<?>> BUILT_IN_TYPES = Map.ofEntries(
+            Map.entry("no-op", Change.NoOp.class),
+            Map.entry("create", Change.Create.class),
+            Map.entry("update", Change.Update.class),
+            Map.entry("replace", Change.Replace.class),
+            Map.entry("delete", Change.Delete.class),
+            Map.entry("forget", Change.Forget.class),
+            Map.entry("opened", JournalEntry.Opened.class),
+            Map.entry("begun", JournalEntry.Begun.class),
+            Map.entry("done", JournalEntry.Done.class),
+            Map.entry("failed", JournalEntry.Failed.class),
+            Map.entry("settled", JournalEntry.Settled.class),
+            Map.entry("gone", JournalEntry.Gone.class),
+            Map.entry("moved", JournalEntry.Moved.class),
+            Map.entry("outputs", JournalEntry.Outputs.class),
+            Map.entry("closed", JournalEntry.Closed.class),
+            Map.entry("take-note", StateOnlyStep.class),
+            Map.entry("of-former", DeposedStep.class));
 
     private final JsonMapper mapper;
     private final ObjectWriter writer;
@@ -122,7 +147,7 @@ public final class StoredJson {
     }
 
     private static NamedType[] namedTypes(SortedMap<String, Class<? extends Step>> stepClasses) {
-        return Stream.concat(stepClasses.entrySet().stream(), StoredTypeNames.BUILT_IN.entrySet().stream())
+        return Stream.concat(stepClasses.entrySet().stream(), BUILT_IN_TYPES.entrySet().stream())
                 .map(entry -> new NamedType(entry.getValue(), entry.getKey()))
                 .toArray(NamedType[]::new);
     }

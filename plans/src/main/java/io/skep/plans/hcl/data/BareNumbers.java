@@ -2,10 +2,10 @@ package io.skep.plans.hcl.data;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.ObjectConstructor;
-import io.skep.plans.hcl.syntax.ObjectEntry;
-import io.skep.plans.hcl.syntax.TupleConstructor;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;

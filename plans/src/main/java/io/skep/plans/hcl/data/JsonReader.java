@@ -5,10 +5,10 @@ import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.ObjectConstructor;
-import io.skep.plans.hcl.syntax.ObjectEntry;
-import io.skep.plans.hcl.syntax.TupleConstructor;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import java.math.BigDecimal;
@@ -19,6 +19,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -53,7 +55,7 @@ final class JsonReader {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), source.text())) {
             body = new JsonReader(source, diagnostics, parser).readBody(fileRange);
         } catch (JacksonException e) {
-            diagnostics.error("Invalid JSON", JsonErrors.explain(e), JsonErrors.rangeOf(e, source));
+            diagnostics.error("Invalid JSON", explain(e), rangeOf(e, source));
         }
         return new Document(source, body);
     }
@@ -172,5 +174,59 @@ final class JsonReader {
 
     private SourceRange tokenRange(int end) {
         return source.range(tokenStart(), Math.min(end, source.text().length()));
+    }
+
+    /** Translates one of Jackson's parse errors for the user. */
+    private static String explain(JacksonException exception) {
+        String message = exception.getOriginalMessage();
+        if (exception instanceof StreamConstraintsException) {
+            if (message.contains("Token count")) {
+                return "A JSON file may hold at most 500,000 names, values and brackets.";
+            }
+            return message.contains("nesting depth")
+                    ? "Values may be nested up to " + DataLimits.MAX_DEPTH + " levels deep."
+                    : "This value exceeds the maximum supported length.";
+        }
+        if (message.contains("end-of-input")) {
+            return message.contains("Object")
+                    ? "The file ends inside an object. A closing brace \"}\" is missing."
+                    : message.contains("Array")
+                            ? "The file ends inside a list. A closing bracket \"]\" is missing."
+                            : "The file ends in the middle of a value.";
+        }
+        if (message.contains("Unexpected close marker")) {
+            return "This bracket or brace does not close the most recently opened list or object.";
+        }
+        if (message.contains("Illegal unquoted character")) {
+            return "The string is not closed before the end of its line. Write \"\\n\" for a line break in a string.";
+        }
+        if (message.contains("(''' (code 39)")) {
+            return "JSON strings must be enclosed in double quotes (\"), not single quotes.";
+        }
+        if (message.contains("to separate Object entries") || message.contains("to separate Array entries")) {
+            return "A comma is missing before this position, or the list or object is not closed.";
+        }
+        if (message.contains("double-quote to start property name")) {
+            return "Expected a property name in double quotes. JSON does not allow a trailing comma.";
+        }
+        if (message.contains("colon to separate")) {
+            return "Expected a colon after the property name.";
+        }
+        if (message.contains("Unrecognized token")) {
+            return "This is not a valid JSON value. Use a string in double quotes, a number, true, false or null.";
+        }
+        if (message.contains("maybe a (non-standard) comment")) {
+            return "JSON does not support comments. Use HCL or YAML if you need them.";
+        }
+        return message + ".";
+    }
+
+    private static SourceRange rangeOf(JacksonException exception, SourceFile source) {
+        TokenStreamLocation location = exception.getLocation();
+        long offset = location == null ? 0 : location.getCharOffset();
+        int length = source.text().length();
+        int start = Math.clamp(offset, 0, length);
+        boolean atEndOfLine = start == length || source.text().charAt(start) == '\n';
+        return source.range(start, atEndOfLine ? start : start + 1);
     }
 }

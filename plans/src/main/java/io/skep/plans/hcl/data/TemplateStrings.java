@@ -4,9 +4,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Template;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.Template;
-import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.text.SourceRange;
 
 /**

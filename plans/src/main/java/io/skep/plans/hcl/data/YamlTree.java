@@ -2,24 +2,32 @@ package io.skep.plans.hcl.data;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.TupleConstructor;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /** Builds expressions from the YAML parser's events, to a limited depth and size. */
 final class YamlTree extends YamlComposer<Expression> {
+    private static final Pattern NULL = Pattern.compile("null|Null|NULL|~|");
+    private static final Pattern TRUE = Pattern.compile("true|True|TRUE");
+    private static final Pattern FALSE = Pattern.compile("false|False|FALSE");
+    private static final Pattern OCTAL = Pattern.compile("0o[0-7]+");
+    private static final Pattern HEXADECIMAL = Pattern.compile("0x[0-9a-fA-F]+");
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
+    private static final Pattern NON_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
+    private static final String TAG_PREFIX = "tag:yaml.org,2002:";
 
     private final SourceFile source;
     private final CodePoints offsets;
     private final Diagnostics diagnostics;
-    private final YamlScalars scalars;
     private int lastOffset;
 
     YamlTree(SourceFile source, CodePoints offsets, Diagnostics diagnostics) {
@@ -27,7 +35,6 @@ final class YamlTree extends YamlComposer<Expression> {
         this.source = source;
         this.offsets = offsets;
         this.diagnostics = diagnostics;
-        this.scalars = new YamlScalars(source, diagnostics);
     }
 
     /** Returns the only document, or a null literal if the file is empty. Empty documents after the first are ignored. */
@@ -52,11 +59,6 @@ final class YamlTree extends YamlComposer<Expression> {
     }
 
     @Override
-    protected Expression scalar(ScalarEvent scalar, SourceRange range) {
-        return scalars.expression(scalar, range);
-    }
-
-    @Override
     protected Expression key(ScalarEvent key, SourceRange range) {
         if (isMergeKey(key)) {
             throw reject(
@@ -65,12 +67,13 @@ final class YamlTree extends YamlComposer<Expression> {
                             + " template: \"${merge(local.a, local.b)}\".",
                     range);
         }
-        return scalars.key(key, range);
+        // A key is a string, even if it looks like another type.
+        return text(key, range);
     }
 
     @Override
     protected Expression mapping(CollectionStartEvent start, SourceRange range) {
-        start.getTag().ifPresent(tag -> scalars.checkTag(tag, "map", range));
+        start.getTag().ifPresent(tag -> checkTag(tag, "map", range));
         MappingEntries entries = new MappingEntries(diagnostics);
         List<Expression> values = new ArrayList<>();
         Event end = readEntries((_, key, value) -> {
@@ -82,7 +85,7 @@ final class YamlTree extends YamlComposer<Expression> {
 
     @Override
     protected Expression sequence(CollectionStartEvent start, SourceRange range) {
-        start.getTag().ifPresent(tag -> scalars.checkTag(tag, "seq", range));
+        start.getTag().ifPresent(tag -> checkTag(tag, "seq", range));
         List<Expression> items = new ArrayList<>();
         Event end = readItems(items::add);
         return new TupleConstructor(items, collectionRange(range, items, end));
@@ -123,5 +126,98 @@ final class YamlTree extends YamlComposer<Expression> {
         }
         lastOffset = start;
         return source.range(start, end);
+    }
+
+    /**
+     * Resolves scalars to numbers, booleans, null or strings according to the YAML 1.2 core schema (section 10.3.2). Quoted
+     * scalars are strings.
+     */
+    @Override
+    protected Expression scalar(ScalarEvent scalar, SourceRange range) {
+        String tag = scalar.getTag().orElse("");
+        if ((!scalar.isPlain() && tag.isEmpty()) || tag.equals("!") || tag.equals(TAG_PREFIX + "str")) {
+            return text(scalar, range);
+        }
+        Expression resolved = resolve(scalar, range);
+        if (!tag.isEmpty()) {
+            checkTag(tag, tagOf(resolved, tag), range);
+        }
+        return resolved;
+    }
+
+    private void checkTag(String tag, String actualType, SourceRange range) {
+        if (!tag.equals(TAG_PREFIX + actualType)) {
+            diagnostics.error(
+                    "Invalid tag",
+                    "The tag \"" + tag.replace(TAG_PREFIX, "!!")
+                            + "\" is unknown or does not match this value. Tags are not needed here.",
+                    range);
+        }
+    }
+
+    private Expression resolve(ScalarEvent scalar, SourceRange range) {
+        String value = scalar.getValue();
+        if (NULL.matcher(value).matches()) {
+            return new Literal.Null(range);
+        }
+        if (TRUE.matcher(value).matches() || FALSE.matcher(value).matches()) {
+            return new Literal.Bool(TRUE.matcher(value).matches(), range);
+        }
+        if (OCTAL.matcher(value).matches() || HEXADECIMAL.matcher(value).matches()) {
+            return integer(value, range);
+        }
+        if (NON_FINITE.matcher(value).matches()) {
+            diagnostics.error(
+                    "Not a number",
+                    "Infinity and NaN are not supported. If this is a string, put it in quotes.",
+                    range);
+        }
+        return DECIMAL.matcher(value).matches() ? decimal(value, range) : text(scalar, range);
+    }
+
+    private Expression decimal(String literal, SourceRange range) {
+        boolean inRange = literal.length() <= DataLimits.MAX_DIGITS && isExponentInRange(literal);
+        if (!inRange) {
+            reportOutOfRange(range);
+        }
+        return new Literal.Decimal(inRange ? literal : "0", range);
+    }
+
+    private Expression integer(String literal, SourceRange range) {
+        boolean inRange = literal.length() <= DataLimits.MAX_DIGITS;
+        if (!inRange) {
+            reportOutOfRange(range);
+        }
+        return new Literal.Decimal(inRange ? literal : "0", range);
+    }
+
+    private void reportOutOfRange(SourceRange range) {
+        diagnostics.error(
+                "Number out of range",
+                "Numbers may have up to " + DataLimits.MAX_DIGITS + " digits, and exponents up to the same limit.",
+                range);
+    }
+
+    private static boolean isExponentInRange(String literal) {
+        int exponentIndex = Math.max(literal.indexOf('e'), literal.indexOf('E'));
+        if (exponentIndex < 0) {
+            return true;
+        }
+        String exponent = literal.substring(exponentIndex + 1);
+        return exponent.length() <= 5 && Math.abs(Integer.parseInt(exponent)) <= DataLimits.MAX_DIGITS;
+    }
+
+    private Expression text(ScalarEvent scalar, SourceRange range) {
+        return TemplateStrings.parse(YamlPositions.fragment(scalar, range, source), range, diagnostics);
+    }
+
+    private static String tagOf(Expression expression, String explicitTag) {
+        return switch (expression) {
+            case Literal.Null _ -> "null";
+            case Literal.Bool _ -> "bool";
+            case Literal.Decimal decimal ->
+                explicitTag.endsWith("int") && decimal.value().scale() <= 0 ? "int" : "float";
+            default -> "str";
+        };
     }
 }

@@ -3,6 +3,8 @@ package io.skep.plans.hcl.diagnostic;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.NameSuggester;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -113,6 +115,11 @@ public record Diagnostic(
     /** Returns a copy with the given hint. */
     public Diagnostic withHint(String hint) {
         return new Diagnostic(severity, summary, detail, subjectOrNull, values, hint, extras);
+    }
+
+    /** Returns a copy that hints at the candidate closest to a misspelled name, if one is close. */
+    public Diagnostic suggesting(String name, Collection<String> candidates) {
+        return NameSuggester.hint(name, candidates).map(this::withHint).orElse(this);
     }
 
     /** Returns a copy with a function applied to every text. */

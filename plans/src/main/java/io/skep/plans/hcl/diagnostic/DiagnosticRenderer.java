@@ -113,11 +113,11 @@ public final class DiagnosticRenderer {
                 lineNumber == range.end().line() ? charOffset(line, range.end().column()) : line.length();
         StringBuilder margin = new StringBuilder();
         for (char c : line.substring(0, start).toCharArray()) {
-            margin.append(c == '\t' ? "\t" : TerminalWidth.spacesFor(c));
+            margin.append(c == '\t' ? "\t" : spacesFor(c));
         }
         StringBuilder carets = new StringBuilder();
         for (char c : line.substring(start, Math.max(start, end)).toCharArray()) {
-            carets.append(TerminalWidth.spacesFor(c).replace(' ', '^'));
+            carets.append(spacesFor(c).replace(' ', '^'));
         }
         return margin + style.apply(Part.UNDERLINE, carets.isEmpty() ? "^" : carets.toString());
     }
@@ -156,5 +156,27 @@ public final class DiagnosticRenderer {
         }
         words.add(paragraph.substring(start));
         return words;
+    }
+
+    /**
+     * Returns a space for each terminal column of a {@code char}. Each half of a surrogate pair counts as one of the pair's
+     * two columns.
+     */
+    private static String spacesFor(char c) {
+        return switch (Character.getType(c)) {
+            case Character.NON_SPACING_MARK, Character.ENCLOSING_MARK, Character.FORMAT -> "";
+            default -> isWide(c) ? "  " : " ";
+        };
+    }
+
+    /** Returns whether the character is East Asian or full-width, approximating Unicode's East Asian Width property. */
+    private static boolean isWide(char c) {
+        return (c >= 0x1100 && c <= 0x115F)
+                || (c >= 0x2E80 && c <= 0xA4CF)
+                || (c >= 0xAC00 && c <= 0xD7A3)
+                || (c >= 0xF900 && c <= 0xFAFF)
+                || (c >= 0xFE30 && c <= 0xFE4F)
+                || (c >= 0xFF00 && c <= 0xFF60)
+                || (c >= 0xFFE0 && c <= 0xFFE6);
     }
 }

@@ -3,18 +3,20 @@ package io.skep.plans.hcl.eval;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Function;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.value.Conversions;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.function.BiFunction;
 
 /**
  * Evaluates function calls. Functions that need more than the values of their arguments, such as {@code try}, are
- * delegated to dedicated classes.
+ * special forms.
  */
 final class CallEvaluator {
 
@@ -48,15 +50,15 @@ final class CallEvaluator {
     CallEvaluator(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
         this.evaluator = evaluator;
         this.strict = strict;
-        TryAndCan tryAndCan = new TryAndCan(evaluator, strict);
+
         SensitiveCalls sensitiveCalls = new SensitiveCalls(evaluator, strict, reevaluating);
         TemplateCalls templates = new TemplateCalls(evaluator, strict);
-        ExternalCalls externalCalls = new ExternalCalls(evaluator, strict);
+
         this.specialForms = Map.of(
-                "environment", externalCalls::environment,
-                "program", externalCalls::program,
-                "try", tryAndCan::evaluateTry,
-                "can", tryAndCan::evaluateCan,
+                "environment", this::environment,
+                "program", this::program,
+                "try", this::evaluateTry,
+                "can", this::evaluateCan,
                 "sensitive", sensitiveCalls::sensitive,
                 "nonsensitive", sensitiveCalls::nonsensitive,
                 "issensitive", sensitiveCalls::isSensitive,
@@ -88,7 +90,7 @@ final class CallEvaluator {
             return capturedResult;
         }
         Function function = evaluator.functions().find(name).orElseThrow(() -> unknownFunction(call));
-        List<Value> arguments = evaluateArguments(call, scope);
+        List<Value> arguments = evaluator.evaluateAll(call.arguments(), scope);
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {
             Value last = arguments.getLast();
@@ -102,22 +104,6 @@ final class CallEvaluator {
         return strict.apply(call, call.arguments(), scope, arguments, depth, function::call);
     }
 
-    private List<Value> evaluateArguments(FunctionCall call, Scope scope) {
-        List<Value> values = new ArrayList<>();
-        List<EvaluationFailure> failures = new ArrayList<>();
-        for (Expression argument : call.arguments()) {
-            try {
-                values.add(evaluator.evaluateOrThrow(argument, scope));
-            } catch (EvaluationFailure failure) {
-                failures.add(failure);
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw EvaluationFailures.combine(failures);
-        }
-        return values;
-    }
-
     private List<Value> expandFinalArgument(Value last, FunctionCall call, Scope scope) {
         Expression argument = call.arguments().getLast();
         if (last instanceof Secret) {
@@ -126,7 +112,7 @@ final class CallEvaluator {
                     .toList();
         }
         return Conversions.toList(last)
-                .orElseThrow(() -> EvaluationFailures.of(
+                .orElseThrow(() -> EvaluationFailure.of(
                         "Invalid expanding argument",
                         "The argument before \"...\" must be a list or set, but it is "
                                 + ValuePrinter.describeType(last) + ".",
@@ -144,18 +130,13 @@ final class CallEvaluator {
                         ? "There is no function named \"" + name + "\"."
                         : "The function \"" + name + "\" is intentionally not supported. " + advice,
                 call.nameRange());
-        return new EvaluationFailure(List.of(
-                advice != null
-                        ? diagnostic
-                        : NameSuggester.hint(name, names())
-                                .map(diagnostic::withHint)
-                                .orElse(diagnostic)));
+        return new EvaluationFailure(List.of(advice != null ? diagnostic : diagnostic.suggesting(name, names())));
     }
 
     /** Rejects a call that has a different number of arguments or that expands its last argument. */
     static void requireArgumentCount(FunctionCall call, int expected) {
         if (call.arguments().size() != expected || call.expandFinal()) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     "Wrong number of function arguments",
                     "The function \"" + call.name() + "\" takes "
                             + Wording.count(expected, "argument") + ", but the call has "
@@ -163,5 +144,91 @@ final class CallEvaluator {
                             + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
                     call.range());
         }
+    }
+
+    /** Implements {@code try}, whose arguments are allowed to fail. */
+    private Value evaluateTry(FunctionCall call, Scope scope) {
+        List<EvaluationFailure> failures = new ArrayList<>();
+        int last = call.arguments().size() - 1;
+        for (int index = 0; index <= last; index++) {
+            try {
+                Value value = evaluator.evaluateOrThrow(call.arguments().get(index), scope);
+                boolean mayStillFail = index < last && OpaqueValues.containsUnknown(value);
+                return mayStillFail ? strict.defer(call, scope, List.of(value)) : value;
+            } catch (EvaluationFailure failure) {
+                failures.add(failure);
+            }
+        }
+        if (failures.isEmpty()) {
+            throw EvaluationFailure.withoutValues(
+                    "Not enough function arguments",
+                    "The function \"try\" requires at least one argument.",
+                    call.range());
+        }
+        throw EvaluationFailure.combine(failures);
+    }
+
+    private Value evaluateCan(FunctionCall call, Scope scope) {
+        requireArgumentCount(call, 1);
+        try {
+            Value value = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
+            return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(true);
+        } catch (EvaluationFailure _) {
+            // can() returns false if its argument fails to evaluate.
+            return new Bool(false);
+        }
+    }
+
+    private Value environment(FunctionCall call, Scope scope) {
+        requireArgumentCount(call, 1);
+        return readExternal(call, scope, args -> outside().environment(args.getFirst()));
+    }
+
+    private Value program(FunctionCall call, Scope scope) {
+        if (call.arguments().isEmpty() || call.expandFinal()) {
+            throw EvaluationFailure.withoutValues(
+                    "Wrong number of function arguments",
+                    "The function \"program\" takes a program and its arguments, each as a separate function argument.",
+                    call.range());
+        }
+        return readExternal(call, scope, outside()::program);
+    }
+
+    private Outside outside() {
+        return evaluator.functions().outside();
+    }
+
+    /** Reads a secret from outside the topology, for {@code environment} and {@code program}. */
+    private Value readExternal(
+            FunctionCall call, Scope scope, java.util.function.Function<List<String>, String> reader) {
+        List<Value> values = new ArrayList<>();
+        List<String> args = new ArrayList<>();
+        for (Expression argument : call.arguments()) {
+            Value value = evaluator.evaluateOrThrow(argument, scope);
+            if (OpaqueValues.containsSecret(value)) {
+                throw EvaluationFailure.withoutValues(
+                        "Sensitive argument not allowed",
+                        "This argument must not be sensitive, because every user of a machine can see the arguments of its processes.",
+                        argument.range());
+            }
+            values.add(value);
+            Conversions.toText(value).ifPresent(text -> args.add(text.text()));
+        }
+        if (values.stream().anyMatch(OpaqueValues::containsUnknown)) {
+            return strict.defer(call, scope, values);
+        } else if (args.size() < values.size()) {
+            throw EvaluationFailure.withoutValues(
+                    "Invalid function argument",
+                    "The function \"" + call.name() + "\" takes only strings, but an argument has another type.",
+                    call.range());
+        }
+        Value result = strict.apply(
+                call,
+                call.arguments(),
+                scope,
+                values,
+                StrictEvaluation.OperandDepth.DEEP,
+                _ -> Values.text(reader.apply(List.copyOf(args))));
+        return strict.wrapSensitive(call, scope, result);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.eval.ReferenceFinder.Reference;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;

@@ -37,7 +37,7 @@ final class EvaluationBudget {
             case Value.Items _, Value.Entries _ -> {
                 int count = countElements(value, MAX_NESTED_ELEMENTS);
                 if (count > MAX_NESTED_ELEMENTS) {
-                    throw EvaluationFailures.withoutValues(
+                    throw EvaluationFailure.withoutValues(
                             "Collection too large",
                             "A list or object can have at most " + MAX_NESTED_ELEMENTS
                                     + " elements, including nested elements.",
@@ -54,7 +54,7 @@ final class EvaluationBudget {
     private void charge(long steps, SourceRange range) {
         remainingSteps -= steps;
         if (remainingSteps < 0) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     "Expression too costly",
                     "Evaluating this expression and the values it refers to takes more than " + MAX_STEPS + " steps.",
                     range);

@@ -2,25 +2,25 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.hcl.syntax.AttributeSplat;
-import io.skep.plans.hcl.syntax.Binary;
-import io.skep.plans.hcl.syntax.Conditional;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.ForObject;
-import io.skep.plans.hcl.syntax.ForTuple;
-import io.skep.plans.hcl.syntax.FullSplat;
-import io.skep.plans.hcl.syntax.FunctionCall;
-import io.skep.plans.hcl.syntax.GetAttribute;
-import io.skep.plans.hcl.syntax.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
+import io.skep.plans.hcl.syntax.Expression.Binary;
+import io.skep.plans.hcl.syntax.Expression.Conditional;
+import io.skep.plans.hcl.syntax.Expression.ForObject;
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.FullSplat;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.SplatItem;
+import io.skep.plans.hcl.syntax.Expression.Template;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Unary;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.ObjectConstructor;
-import io.skep.plans.hcl.syntax.Parentheses;
-import io.skep.plans.hcl.syntax.SplatItem;
-import io.skep.plans.hcl.syntax.Template;
-import io.skep.plans.hcl.syntax.TemplateWrap;
-import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Unary;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Conversions;
@@ -29,6 +29,7 @@ import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -94,7 +95,7 @@ public final class Evaluator {
      */
     public Value evaluateOrThrow(Expression expression, Scope scope) {
         if (depth >= MAX_DEPTH) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     "Expression too deep",
                     "An expression and the values it refers to can be nested at most " + MAX_DEPTH + " levels deep.",
                     expression.range());
@@ -133,7 +134,7 @@ public final class Evaluator {
 
     /** Returns the values of the first few references in an expression for display, with sensitive values redacted. */
     public static List<DiagnosticValue> referencedValues(Expression expression, Scope scope) {
-        return EvaluationFailures.referencedValues(expression, scope);
+        return EvaluationFailure.referencedValues(expression, scope);
     }
 
     /** Returns the sensitive values of all evaluations so far. */
@@ -166,7 +167,7 @@ public final class Evaluator {
         Numeric number =
                 decimal.hasRadixPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.sourceText());
         if (!Conversions.isWithinLimit(number)) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     "Number too large",
                     "A number can have at most " + Conversions.MAX_DIGITS + " digits.",
                     decimal.range());
@@ -178,5 +179,22 @@ public final class Evaluator {
     static String normalize(String text) {
         boolean isAscii = text.chars().allMatch(c -> c < 0x80);
         return isAscii ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
+    }
+
+    /** Evaluates the expressions into a mutable list. If several fail, the failure has the errors of all. */
+    List<Value> evaluateAll(List<Expression> expressions, Scope scope) {
+        List<Value> values = new ArrayList<>();
+        List<EvaluationFailure> failures = new ArrayList<>();
+        for (Expression expression : expressions) {
+            try {
+                values.add(evaluateOrThrow(expression, scope));
+            } catch (EvaluationFailure failure) {
+                failures.add(failure);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw EvaluationFailure.combine(failures);
+        }
+        return values;
     }
 }

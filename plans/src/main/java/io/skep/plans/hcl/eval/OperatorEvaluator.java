@@ -2,13 +2,14 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
-import io.skep.plans.hcl.syntax.Binary;
 import io.skep.plans.hcl.syntax.BinaryOperator;
-import io.skep.plans.hcl.syntax.Conditional;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.ForTuple;
-import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Unary;
+import io.skep.plans.hcl.syntax.Expression.Binary;
+import io.skep.plans.hcl.syntax.Expression.Conditional;
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Unary;
+import io.skep.plans.hcl.syntax.UnaryOperator;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
@@ -16,9 +17,12 @@ import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.ValuePrinter;
-import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -26,6 +30,18 @@ import java.util.stream.Collectors;
 
 /** Evaluates unary, binary and conditional expressions. */
 final class OperatorEvaluator {
+
+    /** The precision of a non-terminating quotient. */
+    private static final MathContext QUOTIENT_PRECISION = new MathContext(100, RoundingMode.HALF_EVEN);
+
+    /** The number of leading digits of a result that the rounding error of a quotient cannot affect. */
+    private static final MathContext RELIABLE_PRECISION = new MathContext(85, RoundingMode.HALF_EVEN);
+
+    /**
+     * A result is treated as exact if it has at most this many significant digits after it is rounded to {@link
+     * #RELIABLE_PRECISION} and its trailing zeros are removed.
+     */
+    private static final int MAX_EXACT_DIGITS = 70;
 
     private final Evaluator evaluator;
     private final StrictEvaluation strict;
@@ -43,14 +59,14 @@ final class OperatorEvaluator {
                 scope,
                 List.of(operand),
                 OperandDepth.SHALLOW,
-                operands -> Arithmetic.applyUnary(unary.operator(), operands.getFirst()));
+                operands -> applyUnary(unary.operator(), operands.getFirst()));
     }
 
     Value evaluateBinary(Binary binary, Scope scope) {
         if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
             return evaluateLogical(binary, scope);
         }
-        List<Value> operands = evaluateOperands(binary, scope);
+        List<Value> operands = evaluator.evaluateAll(List.of(binary.left(), binary.right()), scope);
         boolean isEquality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
         return strict.apply(
                 binary,
@@ -58,23 +74,7 @@ final class OperatorEvaluator {
                 scope,
                 operands,
                 isEquality ? OperandDepth.DEEP : OperandDepth.SHALLOW,
-                values -> Arithmetic.applyBinary(binary.operator(), values.get(0), values.get(1)));
-    }
-
-    private List<Value> evaluateOperands(Binary binary, Scope scope) {
-        List<Value> values = new ArrayList<>();
-        List<EvaluationFailure> failures = new ArrayList<>();
-        for (Expression operand : List.of(binary.left(), binary.right())) {
-            try {
-                values.add(evaluator.evaluateOrThrow(operand, scope));
-            } catch (EvaluationFailure failure) {
-                failures.add(failure);
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw EvaluationFailures.combine(failures);
-        }
-        return values;
+                values -> applyBinary(binary.operator(), values.get(0), values.get(1)));
     }
 
     private Value evaluateLogical(Binary binary, Scope scope) {
@@ -139,7 +139,7 @@ final class OperatorEvaluator {
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
         Optional<Value> unified = Unification.unifyWith(selected, other);
-        return unified.orElseThrow(() -> EvaluationFailures.of(
+        return unified.orElseThrow(() -> EvaluationFailure.of(
                 "Inconsistent conditional result types",
                 "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)
                         + " and the other is " + ValuePrinter.describeType(other) + ".",
@@ -153,7 +153,7 @@ final class OperatorEvaluator {
         try {
             return requireBool(value);
         } catch (OperandException e) {
-            throw EvaluationFailures.of(e.summary(), e.detail(), expression.range(), expression, scope);
+            throw EvaluationFailure.of(e.summary(), e.detail(), expression.range(), expression, scope);
         }
     }
 
@@ -166,5 +166,102 @@ final class OperatorEvaluator {
                         "Invalid condition",
                         "A condition must be true or false, but it is " + ValuePrinter.describeType(value) + "."))
                 .truth();
+    }
+
+    private static Value applyUnary(UnaryOperator operator, Value operand) {
+        return switch (operator) {
+            case NEGATE ->
+                new Numeric(requireNumber(operator.symbol(), operand, 0).negate());
+            case NOT -> new Bool(!requireBoolOperand(operator.symbol(), operand));
+        };
+    }
+
+    /** Applies an operator to known values. Arithmetic is exact; only a non-terminating quotient is rounded. */
+    private static Value applyBinary(BinaryOperator operator, Value left, Value right) {
+        return switch (operator) {
+            case EQUAL -> new Bool(left.equals(right));
+            case NOT_EQUAL -> new Bool(!left.equals(right));
+            case OR, AND -> throw new IllegalArgumentException(operator.symbol() + " is a short-circuit operator");
+            case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
+                applyNumeric(
+                        operator,
+                        requireNumber(operator.symbol(), left, 0),
+                        requireNumber(operator.symbol(), right, 1));
+        };
+    }
+
+    private static Value applyNumeric(BinaryOperator operator, BigDecimal left, BigDecimal right) {
+        return switch (operator) {
+            case GREATER -> new Bool(left.compareTo(right) > 0);
+            case GREATER_OR_EQUAL -> new Bool(left.compareTo(right) >= 0);
+            case LESS -> new Bool(left.compareTo(right) < 0);
+            case LESS_OR_EQUAL -> new Bool(left.compareTo(right) <= 0);
+            case ADD -> requireWithinLimit(correctRounding(left.add(right), left, right));
+            case SUBTRACT -> requireWithinLimit(correctRounding(left.subtract(right), left, right));
+            case MULTIPLY -> requireWithinLimit(correctRounding(left.multiply(right), left, right));
+            case DIVIDE ->
+                requireWithinLimit(
+                        correctRounding(left.divide(requireNonZero(right), divisionContext(left, right)), left, right));
+            case MODULO -> requireWithinLimit(left.remainder(requireNonZero(right)));
+            case OR, AND, EQUAL, NOT_EQUAL -> throw new IllegalArgumentException(operator.symbol() + " is not numeric");
+        };
+    }
+
+    /** Removes the error that a rounded quotient leaves in a result, so that {@code 2 / 3 * 3} is 2. */
+    private static BigDecimal correctRounding(BigDecimal result, BigDecimal left, BigDecimal right) {
+        if (!isRounded(left) && !isRounded(right)) {
+            return result;
+        }
+        BigDecimal reliable = result.round(RELIABLE_PRECISION).stripTrailingZeros();
+        return reliable.precision() <= MAX_EXACT_DIGITS ? reliable : result;
+    }
+
+    private static boolean isRounded(BigDecimal number) {
+        return number.scale() > 0 && number.precision() > RELIABLE_PRECISION.getPrecision();
+    }
+
+    private static MathContext divisionContext(BigDecimal left, BigDecimal right) {
+        int digits = left.precision() + right.precision();
+        return digits <= QUOTIENT_PRECISION.getPrecision()
+                ? QUOTIENT_PRECISION
+                : new MathContext(digits, RoundingMode.HALF_EVEN);
+    }
+
+    private static BigDecimal requireNonZero(BigDecimal divisor) {
+        if (divisor.signum() == 0) {
+            throw OperandException.forOperand(1, "Division by zero", "A number cannot be divided by zero.");
+        }
+        return divisor;
+    }
+
+    private static Numeric requireWithinLimit(BigDecimal number) {
+        if (!Conversions.isWithinLimit(number)) {
+            throw OperandException.of(
+                    "Number too large", "A number can have at most " + Conversions.MAX_DIGITS + " digits.");
+        }
+        return new Numeric(number);
+    }
+
+    private static BigDecimal requireNumber(String symbol, Value value, int operandIndex) {
+        return Conversions.toNumber(value)
+                .orElseThrow(() -> invalidOperand(symbol, value, operandIndex, "a number"))
+                .number();
+    }
+
+    private static boolean requireBoolOperand(String symbol, Value value) {
+        return Conversions.toBool(value)
+                .orElseThrow(() -> invalidOperand(symbol, value, 0, "true or false"))
+                .truth();
+    }
+
+    private static OperandException invalidOperand(String symbol, Value value, int operandIndex, String expected) {
+        String actual = value instanceof Nothing
+                ? "null"
+                : ValuePrinter.describeType(value)
+                        + (value instanceof Value.Text ? " that cannot be converted to " + expected : "");
+        return OperandException.forOperand(
+                operandIndex,
+                "Invalid operand",
+                "The " + symbol + " operator requires " + expected + ", but the operand is " + actual + ".");
     }
 }

@@ -94,7 +94,7 @@ final class StrictEvaluation {
                     : node;
             Diagnostic diagnostic = Diagnostic.error(e.summary(), e.detail(), subject.range());
             String hint = e.hint();
-            throw EvaluationFailures.of(hint == null ? diagnostic : diagnostic.withHint(hint), node, scope);
+            throw EvaluationFailure.of(hint == null ? diagnostic : diagnostic.withHint(hint), node, scope);
         }
     }
 

@@ -3,10 +3,10 @@ package io.skep.plans.hcl.eval;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FunctionCall;
-import io.skep.plans.hcl.syntax.GetAttribute;
-import io.skep.plans.hcl.syntax.GetIndex;
-import io.skep.plans.hcl.syntax.Variable;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
@@ -56,7 +56,7 @@ final class TemplateCalls {
         CallEvaluator.requireArgumentCount(call, 2);
         Expression template = call.arguments().getFirst();
         if (!(template instanceof Variable || template instanceof GetAttribute || template instanceof GetIndex)) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     INVALID_ARGUMENT,
                     "The template must be a reference, such as local.greeting. A literal template is rendered without"
                             + " this function.",
@@ -72,7 +72,7 @@ final class TemplateCalls {
 
     private Value render(FunctionCall call, Scope scope, Value text, Value variables, String name) {
         if (inTemplate) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     "Error in function call",
                     "A template cannot call " + call.name() + "(). Pass the result in as a template variable instead.",
                     call.range());
@@ -99,7 +99,7 @@ final class TemplateCalls {
 
     private Value parseAndEvaluate(FunctionCall call, Value text, Entries variables, String name) {
         if (!(text instanceof Text(String content))) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     INVALID_ARGUMENT,
                     "The template must be a string, but it is " + ValuePrinter.describeType(text) + ".",
                     call.arguments().getFirst().range());
@@ -113,7 +113,7 @@ final class TemplateCalls {
     private static Entries validateVariables(FunctionCall call, Value variables) {
         Expression argument = call.arguments().getLast();
         if (!(variables instanceof Entries entries)) {
-            throw EvaluationFailures.withoutValues(
+            throw EvaluationFailure.withoutValues(
                     INVALID_ARGUMENT,
                     "The template variables must be an object, but this argument is "
                             + ValuePrinter.describeType(variables) + ".",
@@ -123,7 +123,7 @@ final class TemplateCalls {
                 .filter(name -> !ValuePrinter.isIdentifier(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw EvaluationFailures.withoutValues(
+                    throw EvaluationFailure.withoutValues(
                             INVALID_ARGUMENT,
                             ValuePrinter.quote(name) + " is not a valid template variable name.",
                             argument.range());

@@ -3,7 +3,7 @@ package io.skep.plans.hcl.eval;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Template;
+import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -34,7 +34,7 @@ final class TemplateEvaluator {
         Fragments fragments = new Fragments();
         collect(template.parts(), scope, fragments);
         if (!fragments.failures.isEmpty()) {
-            throw EvaluationFailures.combine(fragments.failures);
+            throw EvaluationFailure.combine(fragments.failures);
         }
         if (fragments.values.stream().anyMatch(OpaqueValues::containsUnknown)) {
             return strict.defer(template, scope, fragments.values);
@@ -77,7 +77,7 @@ final class TemplateEvaluator {
         String detail = content instanceof Nothing
                 ? "Cannot interpolate null into a string."
                 : "Cannot interpolate " + ValuePrinter.describeType(content) + " into a string.";
-        throw EvaluationFailures.of("Invalid template interpolation", detail, expression.range(), expression, scope);
+        throw EvaluationFailure.of("Invalid template interpolation", detail, expression.range(), expression, scope);
     }
 
     private void collectIf(TemplatePart.IfDirective directive, Scope scope, Fragments fragments) {

@@ -8,11 +8,15 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.text.SourceFile;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Formats an HCL file. Only the whitespace between tokens changes; tokens, comments, blank lines and the content of
@@ -44,7 +48,7 @@ public final class HclFormatter {
         List<FormatLine> lines = FormatLine.of(tokens);
         Indentation.apply(lines);
         lines.forEach(Spacing::apply);
-        Alignment.apply(lines);
+        alignLines(lines);
         StringBuilder out = new StringBuilder(source.text().length());
         tokens.forEach(token -> token.print(out));
         return out.toString();
@@ -66,5 +70,89 @@ public final class HclFormatter {
         }
         int firstStart = first;
         itemStarts.stream().filter(start -> start != firstStart).forEach(starts::add);
+    }
+
+    /** Vertically aligns the equals signs, and then the trailing comments, of consecutive lines. */
+    private static void alignLines(List<FormatLine> lines) {
+        align(lines, FormatLine::assignment, line -> FormatToken.columns(line.lead()));
+        align(
+                lines,
+                FormatLine::comment,
+                line -> FormatToken.columns(line.lead()) + FormatToken.columns(line.assignment()));
+    }
+
+    private static void align(
+            List<FormatLine> lines,
+            Function<FormatLine, List<FormatToken>> part,
+            ToIntFunction<FormatLine> columnsBefore) {
+        int start = 0;
+        for (int index = 0; index <= lines.size(); index++) {
+            if (index == lines.size() || part.apply(lines.get(index)).isEmpty()) {
+                alignGroup(lines.subList(start, index), part, columnsBefore);
+                start = index + 1;
+            }
+        }
+    }
+
+    private static void alignGroup(
+            List<FormatLine> lines,
+            Function<FormatLine, List<FormatToken>> part,
+            ToIntFunction<FormatLine> columnsBefore) {
+        int widest = lines.stream().mapToInt(columnsBefore).max().orElse(0);
+        for (FormatLine line : lines) {
+            part.apply(line).getFirst().setSpacesBefore(widest - columnsBefore.applyAsInt(line) + 1);
+        }
+    }
+
+    /**
+     * Indents each line by two spaces for every earlier line that opened more brackets than it closed. Several brackets
+     * opened on one line form a single indentation level, which ends when all of them are closed.
+     */
+    private static final class Indentation {
+        private static final int INDENT_WIDTH = 2;
+
+        /** The number of brackets still open at each indentation level, innermost first. */
+        private final Deque<Integer> openBrackets = new ArrayDeque<>();
+
+        private boolean inHeredoc;
+
+        private Indentation() {}
+
+        static void apply(List<FormatLine> lines) {
+            Indentation indentation = new Indentation();
+            lines.forEach(indentation::indentLine);
+        }
+
+        private void indentLine(FormatLine line) {
+            FormatToken first = line.lead().getFirst();
+            if (line.isBlank()) {
+                first.setSpacesBefore(0);
+                return;
+            }
+            boolean startsInHeredoc = inHeredoc;
+            int brackets = 0;
+            for (FormatToken token : line.codeTokens().toList()) {
+                brackets += token.bracketDelta();
+                if (token.is(TokenKind.HEREDOC_OPEN) || token.is(TokenKind.HEREDOC_CLOSE)) {
+                    inHeredoc = token.is(TokenKind.HEREDOC_OPEN);
+                }
+            }
+            closeBrackets(-brackets);
+            first.setSpacesBefore(startsInHeredoc ? 0 : INDENT_WIDTH * openBrackets.size());
+            if (brackets > 0) {
+                openBrackets.push(brackets);
+            }
+        }
+
+        private void closeBrackets(int count) {
+            int remaining = count;
+            while (remaining > 0 && !openBrackets.isEmpty()) {
+                int bracketsAtLevel = openBrackets.pop();
+                if (bracketsAtLevel > remaining) {
+                    openBrackets.push(bracketsAtLevel - remaining);
+                }
+                remaining -= bracketsAtLevel;
+            }
+        }
     }
 }

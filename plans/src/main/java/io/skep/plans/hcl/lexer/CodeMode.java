@@ -4,6 +4,11 @@ package io.skep.plans.hcl.lexer;
  * The lexer mode for HCL code: a whole file, or the part of a template between <code>${</code> and its closing brace.
  */
 final class CodeMode implements Lexer.Mode {
+    /** Far longer than any real number. Keeps malicious input from causing unbounded arithmetic. */
+    private static final int MAX_NUMBER_LENGTH = 1000;
+
+    private static final int MAX_EXPONENT = 1000;
+
     private final boolean inTemplate;
     private final int startOffset;
     private int braceDepth;
@@ -56,8 +61,8 @@ final class CodeMode implements Lexer.Mode {
             lexer.popMode();
         } else if (Identifiers.startsAt(lexer.text(), lexer.offset())) {
             lexer.emit(TokenKind.NAME, Identifiers.findEnd(lexer.text(), lexer.offset()));
-        } else if (next >= '0' && next <= '9') {
-            NumberScanner.scan(lexer);
+        } else if (isDigit(next)) {
+            scanNumber(lexer);
         } else if (lexer.isAt("<<") && HeredocMode.tryOpen(lexer)) {
             return;
         } else {
@@ -109,5 +114,71 @@ final class CodeMode implements Lexer.Mode {
     @Override
     public int startOffset() {
         return startOffset;
+    }
+
+    /** Scans numbers such as {@code 12}, {@code 1.5} and {@code 2e-3}. A leading sign is a separate operator token. */
+    private static void scanNumber(Lexer lexer) {
+        String text = lexer.text();
+        int start = lexer.offset();
+        int end = skipDigits(text, start);
+        int exponentStart = -1;
+        if (charAt(text, end) == '.' && isDigit(charAt(text, end + 1))) {
+            end = skipDigits(text, end + 1);
+        }
+        if (charAt(text, end) == 'e' || charAt(text, end) == 'E') {
+            int signLength = charAt(text, end + 1) == '+' || charAt(text, end + 1) == '-' ? 1 : 0;
+            if (isDigit(charAt(text, end + 1 + signLength))) {
+                exponentStart = end + 1;
+                end = skipDigits(text, end + 1 + signLength);
+            }
+        }
+        emitNumber(lexer, start, exponentStart, end);
+    }
+
+    private static void emitNumber(Lexer lexer, int start, int exponentStart, int end) {
+        String text = lexer.text();
+        int suffixEnd = end < text.length() ? Identifiers.findEnd(text, end) : end;
+        if (suffixEnd > end && text.charAt(end) != '-') {
+            lexer.reporter()
+                    .lexerError(
+                            "Invalid number",
+                            "A number consists of decimal digits, with \".\" before a fraction and \"e\" before an exponent."
+                                    + " A name or unit cannot follow it directly. Write a value with a unit in quotes.",
+                            start,
+                            suffixEnd);
+            lexer.emit(TokenKind.INVALID, suffixEnd);
+        } else if (end - start > MAX_NUMBER_LENGTH
+                || (exponentStart >= 0 && isExponentTooLarge(text.substring(exponentStart, end)))) {
+            lexer.reporter()
+                    .lexerError(
+                            "Number out of range",
+                            "Numbers may have up to " + MAX_NUMBER_LENGTH + " digits and exponents up to "
+                                    + MAX_EXPONENT + ".",
+                            start,
+                            end);
+            lexer.emit(TokenKind.INVALID, end);
+        } else {
+            lexer.emit(TokenKind.NUMBER, end);
+        }
+    }
+
+    private static boolean isExponentTooLarge(String exponent) {
+        return exponent.length() > 5 || Math.abs(Integer.parseInt(exponent)) > MAX_EXPONENT;
+    }
+
+    private static int skipDigits(String text, int start) {
+        int end = start;
+        while (isDigit(charAt(text, end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
+    }
+
+    private static char charAt(String text, int index) {
+        return index < text.length() ? text.charAt(index) : '\0';
     }
 }

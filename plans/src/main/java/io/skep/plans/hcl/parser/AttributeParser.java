@@ -35,7 +35,7 @@ final class AttributeParser {
 
     private AttributeSyntax parseValue(String name, SourceRange nameRange) {
         readEqualsSign(name);
-        Expression value = TreeDepth.parseAndCheck(context, context.expressions::parse);
+        Expression value = context.expressions.parseAndCheck(context.expressions::parse);
         return new AttributeSyntax(name, nameRange, value, nameRange.to(value.range()));
     }
 

@@ -1,16 +1,20 @@
 package io.skep.plans.hcl.parser;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
-import io.skep.plans.hcl.syntax.Binary;
 import io.skep.plans.hcl.syntax.BinaryOperator;
-import io.skep.plans.hcl.syntax.Conditional;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Unary;
+import io.skep.plans.hcl.syntax.Expression.Binary;
+import io.skep.plans.hcl.syntax.Expression.Conditional;
+import io.skep.plans.hcl.syntax.Expression.Unary;
 import io.skep.plans.hcl.syntax.UnaryOperator;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ final class ExpressionParser {
             .collect(Collectors.toMap(BinaryOperator::symbol, Function.identity()));
 
     private static final int LOWEST_PRECEDENCE = 1;
+    private static final int MAX_HEIGHT = 1000;
 
     private final ParseContext context;
 
@@ -85,6 +90,38 @@ final class ExpressionParser {
             return new Unary(operator, operand, context.range(operatorToken).to(operand.range()));
         } finally {
             context.leave();
+        }
+    }
+
+    private record Node(Expression expression, int height) {}
+
+    /**
+     * Limits the height of expression trees. Long chains such as {@code 1 + 1 + 1 ...} are parsed in a loop, but produce a
+     * tree as tall as the chain is long, which would overflow the stack of code that walks the tree recursively.
+     */
+    Expression parseAndCheck(Supplier<Expression> parser) {
+        int start = context.tokens.index();
+        Expression expression = parser.get();
+        // A tree cannot be taller than its number of tokens, so nearly all expressions skip the check.
+        if (context.tokens.index() - start > MAX_HEIGHT) {
+            checkHeight(expression);
+        }
+        return expression;
+    }
+
+    private void checkHeight(Expression root) {
+        Deque<Node> pending = new ArrayDeque<>();
+        pending.push(new Node(root, 1));
+        while (!pending.isEmpty()) {
+            Node node = pending.pop();
+            if (node.height() > MAX_HEIGHT) {
+                throw context.fail(Diagnostic.error(
+                        "Expression too long",
+                        "This expression chains more than " + MAX_HEIGHT
+                                + " operators or traversal steps. Use a list or locals to split it up.",
+                        root.range()));
+            }
+            node.expression().children().forEach(child -> pending.push(new Node(child, node.height() + 1)));
         }
     }
 }

@@ -3,8 +3,8 @@ package io.skep.plans.hcl.parser;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.ForObject;
-import io.skep.plans.hcl.syntax.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.ForObject;
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -69,7 +69,7 @@ public final class HclSyntax {
         ParseContext context = ParseContext.ofTemplate(fragment, parseDiagnostics);
         Optional<Expression> template;
         try {
-            template = Optional.of(TreeDepth.parseAndCheck(context, context.templates::parseBare));
+            template = Optional.of(context.expressions.parseAndCheck(context.templates::parseBare));
         } catch (ParseAbort e) {
             template = Optional.empty();
         }
@@ -79,7 +79,7 @@ public final class HclSyntax {
 
     private static Optional<Expression> parseToEnd(ParseContext context) {
         try {
-            Expression expression = TreeDepth.parseAndCheck(context, context.expressions::parse);
+            Expression expression = context.expressions.parseAndCheck(context.expressions::parse);
             if (!context.tokens.isAt(TokenKind.END)) {
                 throw context.fail(
                         "Extra characters after expression", "Expected the input to end after the expression.");

@@ -27,7 +27,6 @@ final class ParseContext {
     final TraversalParser traversals;
     final CollectionParser collections;
     final ForParser forExpressions;
-    final CallParser calls;
     final TemplateParser templates;
     final BodyParser bodies;
     private int depth;
@@ -41,7 +40,6 @@ final class ParseContext {
         this.traversals = new TraversalParser(this);
         this.collections = new CollectionParser(this);
         this.forExpressions = new ForParser(this);
-        this.calls = new CallParser(this);
         this.templates = new TemplateParser(this);
         this.bodies = new BodyParser(this);
     }

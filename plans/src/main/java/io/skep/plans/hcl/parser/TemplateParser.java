@@ -3,10 +3,10 @@ package io.skep.plans.hcl.parser;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Template;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.Template;
 import io.skep.plans.hcl.syntax.TemplatePart;
-import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 

@@ -3,13 +3,13 @@ package io.skep.plans.hcl.parser;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
-import io.skep.plans.hcl.syntax.AttributeSplat;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FullSplat;
-import io.skep.plans.hcl.syntax.GetAttribute;
-import io.skep.plans.hcl.syntax.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
+import io.skep.plans.hcl.syntax.Expression.FullSplat;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.SplatItem;
 import io.skep.plans.text.SourceRange;
 
 /** Parses a term and the traversal steps after it: attribute accesses, indexes and splats. */

@@ -12,23 +12,23 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Expression
         permits Literal,
-                Template,
-                TemplateWrap,
-                Variable,
-                GetAttribute,
-                GetIndex,
-                AttributeSplat,
-                FullSplat,
-                SplatItem,
-                FunctionCall,
-                Unary,
-                Binary,
-                Conditional,
-                TupleConstructor,
-                ObjectConstructor,
-                ForTuple,
-                ForObject,
-                Parentheses {
+                Expression.Template,
+                Expression.TemplateWrap,
+                Expression.Variable,
+                Expression.GetAttribute,
+                Expression.GetIndex,
+                Expression.AttributeSplat,
+                Expression.FullSplat,
+                Expression.SplatItem,
+                Expression.FunctionCall,
+                Expression.Unary,
+                Expression.Binary,
+                Expression.Conditional,
+                Expression.TupleConstructor,
+                Expression.ObjectConstructor,
+                Expression.ForTuple,
+                Expression.ForObject,
+                Expression.Parentheses {
 
     /** Returns the exact range of this expression, including its own quotes, brackets or parentheses. */
     SourceRange range();
@@ -66,4 +66,138 @@ public sealed interface Expression
     private static List<Expression> withoutNulls(@Nullable Expression... expressions) {
         return Stream.of(expressions).filter(Objects::nonNull).toList();
     }
+
+    /**
+     * A quoted string, heredoc or bare template that contains interpolations or directives. Its value is the concatenation
+     * of its parts.
+     */
+    record Template(List<TemplatePart> parts, SourceRange range) implements Expression {
+        public Template {
+            parts = List.copyOf(parts);
+        }
+    }
+
+    /**
+     * A template that consists of a single interpolation, such as {@code "${x}"}. Its value is that of {@code inner},
+     * without conversion to a string.
+     */
+    record TemplateWrap(Expression inner, SourceRange range) implements Expression {}
+
+    /** A bare name: the root of a reference, or a name bound by a for-expression. */
+    record Variable(String name, SourceRange range) implements Expression {}
+
+    /** An attribute access, {@code source.name}. */
+    record GetAttribute(Expression source, String name, SourceRange nameRange, SourceRange range)
+            implements Expression {}
+
+    /**
+     * An index operation, {@code source[key]}. If {@code legacy} is set, it is written {@code source.0} and the key is a
+     * number literal.
+     */
+    record GetIndex(Expression source, Expression key, boolean legacy, SourceRange range) implements Expression {}
+
+    /**
+     * An attribute-only splat, {@code source.*.a.b}. Bracket indexes that follow apply to the whole result.
+     *
+     * @param itemExpression the expression that is evaluated for every element; a {@link SplatItem} inside it stands for the element
+     */
+    record AttributeSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
+
+    /**
+     * A full splat, {@code source[*].a[0]}.
+     *
+     * @param itemExpression the expression that is evaluated for every element. It includes all traversal steps after the splat
+     *     operator, and a {@link SplatItem} inside it stands for the element.
+     */
+    record FullSplat(Expression source, Expression itemExpression, SourceRange range) implements Expression {}
+
+    /**
+     * A placeholder for the current element in the {@code itemExpression} of the nearest enclosing splat. Its range is that
+     * of the splat operator.
+     */
+    record SplatItem(SourceRange range) implements Expression {}
+
+    /**
+     * A function call, {@code name(a, b)}. A namespaced name keeps its {@code ::}. If {@code expandFinal} is set, the last
+     * argument is a list that is expanded into separate arguments.
+     */
+    record FunctionCall(
+            String name, SourceRange nameRange, List<Expression> arguments, boolean expandFinal, SourceRange range)
+            implements Expression {
+        public FunctionCall {
+            arguments = List.copyOf(arguments);
+        }
+    }
+
+    /** A unary operation, {@code -x} or {@code !x}. */
+    record Unary(UnaryOperator operator, Expression operand, SourceRange range) implements Expression {}
+
+    /** A binary operation, {@code left operator right}. */
+    record Binary(
+            Expression left, BinaryOperator operator, SourceRange operatorRange, Expression right, SourceRange range)
+            implements Expression {}
+
+    /** A conditional expression, {@code condition ? whenTrue : whenFalse}. */
+    record Conditional(Expression condition, Expression whenTrue, Expression whenFalse, SourceRange range)
+            implements Expression {}
+
+    /** A list expression, {@code [a, b]}. */
+    record TupleConstructor(List<Expression> items, SourceRange range) implements Expression {
+        public TupleConstructor {
+            items = List.copyOf(items);
+        }
+    }
+
+    /**
+     * An object expression, {@code {a = 1, (b) = 2}}.
+     *
+     * @param requiresUniqueKeys whether a duplicate key is an error, as in YAML and JSON; in HCL the last entry wins
+     */
+    record ObjectConstructor(List<ObjectEntry> entries, boolean requiresUniqueKeys, SourceRange range)
+            implements Expression {
+        public ObjectConstructor {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    /**
+     * One {@code key = value} entry of an object. A bare name used as the key is represented as {@link Literal.Text}.
+     *
+     * @param range from the key to the end of the value
+     */
+    record ObjectEntry(Expression key, Expression value, SourceRange range) {}
+
+    /**
+     * A for-expression that produces a list, {@code [for key, value in collection : value if condition]}. {@code
+     * keyVariable} and {@code condition} are optional.
+     */
+    record ForTuple(
+            @Nullable String keyVariable,
+            String valueVariable,
+            Expression collection,
+            Expression value,
+            @Nullable Expression condition,
+            SourceRange range)
+            implements Expression {}
+
+    /**
+     * A for-expression that produces an object, {@code {for k, v in collection : key => value... if condition}}. If {@code
+     * grouping} is set, values with the same key are collected in a list.
+     */
+    record ForObject(
+            @Nullable String keyVariable,
+            String valueVariable,
+            Expression collection,
+            Expression key,
+            Expression value,
+            boolean grouping,
+            @Nullable Expression condition,
+            SourceRange range)
+            implements Expression {}
+
+    /**
+     * A parenthesized expression, {@code (inner)}. As an object key, it is evaluated instead of being used as a literal
+     * name.
+     */
+    record Parentheses(Expression inner, SourceRange range) implements Expression {}
 }

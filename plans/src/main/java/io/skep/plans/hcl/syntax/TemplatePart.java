@@ -1,5 +1,6 @@
 package io.skep.plans.hcl.syntax;
 
+import io.skep.plans.hcl.syntax.Expression.Template;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.stream.Stream;

@@ -7,11 +7,13 @@ import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Secret;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
@@ -145,5 +147,13 @@ public final class OpaqueValues {
                         || texts(source.captured()).anyMatch(text::equals)
                         || leaves(source.captured())
                                 .anyMatch(leaf -> leaf instanceof Secret inner && isInSource(text, inner.source())));
+    }
+
+    /** Says what an unknown value depends on, such as {@code the output "address" of host.web}. */
+    public static String describeUnknown(Value value) {
+        String outputs = origins(List.of(value)).stream()
+                .map(origin -> "the output \"" + origin.output() + "\" of " + origin.resource())
+                .collect(Collectors.joining(" and "));
+        return outputs.isEmpty() ? "a sensitive value that was not provided" : outputs;
     }
 }

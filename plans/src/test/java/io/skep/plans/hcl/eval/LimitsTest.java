@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Parentheses;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.Parentheses;
 import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;

@@ -1,5 +1,22 @@
 package io.skep.plans.hcl.syntax;
 
+import io.skep.plans.hcl.syntax.Expression.AttributeSplat;
+import io.skep.plans.hcl.syntax.Expression.Binary;
+import io.skep.plans.hcl.syntax.Expression.Conditional;
+import io.skep.plans.hcl.syntax.Expression.ForObject;
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.FullSplat;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.SplatItem;
+import io.skep.plans.hcl.syntax.Expression.Template;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Unary;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -7,7 +7,7 @@ import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.eval.ExpressionPrinter;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;

@@ -1,8 +1,10 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.host.InstallUrlOption;
 import io.skep.cli.machine.host.StoreCertificates;
 import io.skep.cli.machine.invocation.MachineInvocation;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * field order.
  */
 final class HostOptions {
+    private static final String INSTALL_URL_FLAG = "engine-install-url";
+    private static final String STORAGE_DRIVER_FLAG = "engine-storage-driver";
+    private static final String OVERLAY = "overlay";
+
     private HostOptions() {}
 
     static Map<String, @Nullable Object> of(MachineInvocation invocation, String name) {
@@ -37,7 +43,7 @@ final class HostOptions {
         engine.put("InsecureRegistry", arguments.list("engine-insecure-registry"));
         engine.put("Labels", arguments.list("engine-label"));
         engine.put("LogLevel", "");
-        engine.put("StorageDriver", LegacyCreateOptions.storageDriver(arguments));
+        engine.put("StorageDriver", storageDriver(arguments));
         engine.put("SelinuxEnabled", false);
         engine.put("TlsVerify", true);
         engine.put("RegistryMirror", arguments.list("engine-registry-mirror"));
@@ -81,5 +87,27 @@ final class HostOptions {
         auth.put("ServerCertSANs", invocation.arguments().list("tls-san"));
         auth.put("StorePath", directory.toString());
         return auth;
+    }
+
+    /**
+     * Returns the requested storage driver, with {@code overlay} replaced by {@code overlay2}. Docker Engine 24.0 and
+     * later does not start with {@code overlay}.
+     */
+    private static String storageDriver(ParsedArguments arguments) {
+        String requested = arguments.text(STORAGE_DRIVER_FLAG);
+        return requested.equals(OVERLAY) ? "overlay2" : requested;
+    }
+
+    /** Prints a warning for each flag value that skep replaces or ignores. */
+    static void warnOfObsoleteValues(MachineInvocation invocation) {
+        PrintWriter err = invocation.err();
+        if (invocation.arguments().text(STORAGE_DRIVER_FLAG).equals(OVERLAY)) {
+            err.println("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
+        }
+        if (invocation.arguments().isSet(INSTALL_URL_FLAG)
+                && invocation.arguments().text(INSTALL_URL_FLAG).equals(InstallUrlOption.DEFAULT_URL)) {
+            err.println("WARNING: skep does not run the default --engine-install-url script."
+                    + " It installs Docker Engine from the distribution's packages.");
+        }
     }
 }

@@ -10,13 +10,8 @@ import java.util.List;
 /** The {@code active} command, which prints the machine that {@code DOCKER_HOST} points to. */
 public final class MachineActiveCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "active";
-    }
-
-    @Override
-    public String usage() {
-        return "Print which machine is active";
+    public Help help() {
+        return new Help("active", "Print which machine is active", "");
     }
 
     @Override

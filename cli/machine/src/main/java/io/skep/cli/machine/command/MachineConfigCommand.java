@@ -11,18 +11,8 @@ import java.util.List;
 /** The {@code config} command, which prints the flags that connect the Docker client to a machine's engine. */
 public final class MachineConfigCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "config";
-    }
-
-    @Override
-    public String usage() {
-        return "Print the connection config for machine";
-    }
-
-    @Override
-    public String description() {
-        return "Argument is a machine name.";
+    public Help help() {
+        return new Help("config", "Print the connection config for machine", "Argument is a machine name.");
     }
 
     @Override

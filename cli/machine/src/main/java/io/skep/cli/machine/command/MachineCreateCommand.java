@@ -55,18 +55,11 @@ public final class MachineCreateCommand implements MachineCommand {
             MachineFlag.list("tls-san", "Support extra SANs for TLS certs"));
 
     @Override
-    public String name() {
-        return "create";
-    }
-
-    @Override
-    public String usage() {
-        return "Create a machine";
-    }
-
-    @Override
-    public String description() {
-        return "Run '%s create --driver name --help' to include the create flags for that driver in the help text.";
+    public Help help() {
+        return new Help(
+                "create",
+                "Create a machine",
+                "Run '%s create --driver name --help' to include the create flags for that driver in the help text.");
     }
 
     @Override
@@ -138,7 +131,7 @@ public final class MachineCreateCommand implements MachineCommand {
 
     private static void createHost(MachineInvocation invocation, DriverMapping mapping, MachineConfig machine)
             throws InterruptedException {
-        LegacyCreateOptions.warn(invocation);
+        HostOptions.warnOfObsoleteValues(invocation);
         new StoreCertificates(invocation).ensureExist();
         invocation.out().println("Running pre-create checks...");
         invocation.out().flush();

@@ -7,6 +7,7 @@ import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,18 +24,11 @@ public final class MachineEnvCommand implements MachineCommand {
     private static final String MACHINE_NAME = "DOCKER_MACHINE_NAME";
 
     @Override
-    public String name() {
-        return "env";
-    }
-
-    @Override
-    public String usage() {
-        return "Display the commands to set up the environment for the Docker client";
-    }
-
-    @Override
-    public String description() {
-        return "Argument is a machine name.";
+    public Help help() {
+        return new Help(
+                "env",
+                "Display the commands to set up the environment for the Docker client",
+                "Argument is a machine name.");
     }
 
     @Override
@@ -110,5 +104,65 @@ public final class MachineEnvCommand implements MachineCommand {
                         .isEmpty()
                 ? "NO_PROXY"
                 : "no_proxy";
+    }
+
+    /**
+     * The shells that {@code env} supports, each with its syntax for setting a variable, unsetting it and evaluating a
+     * command's output.
+     */
+    private enum MachineShell {
+        BASH("export %s=\"%s\"", "unset %s", "#", "eval $(%s)"),
+        FISH("set -gx %s \"%s\";", "set -e %s;", "#", "eval (%s)"),
+        TCSH("setenv %s \"%s\";", "unsetenv %s;", ":", "eval `%s`"),
+        CMD("SET %s=%s", "SET %s=", "REM", "\t@FOR /f \"tokens=*\" %%i IN ('%s') DO @%%i"),
+        POWERSHELL("$Env:%s = \"%s\"", "Remove-Item Env:\\\\%s", "#", "& %s | Invoke-Expression"),
+        EMACS(
+                "(setenv \"%s\" \"%s\")",
+                "(setenv \"%s\" nil)",
+                ";;",
+                "(with-temp-buffer (shell-command \"%s\" (current-buffer)) (eval-buffer))");
+
+        private final String setFormat;
+        private final String unsetFormat;
+        private final String commentPrefix;
+        private final String evalFormat;
+
+        MachineShell(String setFormat, String unsetFormat, String commentPrefix, String evalFormat) {
+            this.setFormat = setFormat;
+            this.unsetFormat = unsetFormat;
+            this.commentPrefix = commentPrefix;
+            this.evalFormat = evalFormat;
+        }
+
+        /** Returns the requested shell, or else the user's shell. Unknown shells are treated as bash. */
+        static MachineShell of(String requested, Map<String, String> environment) {
+            String name = requested;
+            if (name.isEmpty()) {
+                Path file = Path.of(environment.getOrDefault("SHELL", "bash")).getFileName();
+                name = file == null ? "bash" : file.toString();
+            }
+            return switch (name) {
+                case "fish" -> FISH;
+                case "tcsh", "csh" -> TCSH;
+                case "cmd" -> CMD;
+                case "powershell", "pwsh" -> POWERSHELL;
+                case "emacs" -> EMACS;
+                default -> BASH;
+            };
+        }
+
+        String set(String variable, String value) {
+            return setFormat.formatted(variable, value);
+        }
+
+        String unset(String variable) {
+            return unsetFormat.formatted(variable);
+        }
+
+        /** Returns two comment lines that tell the user how to evaluate the output of the command line. */
+        String usageHint(String commandLine) {
+            return commentPrefix + " Run this command to configure your shell: \n" + commentPrefix + " "
+                    + evalFormat.formatted(commandLine);
+        }
     }
 }

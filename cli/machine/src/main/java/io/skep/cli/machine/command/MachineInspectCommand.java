@@ -13,18 +13,8 @@ import java.util.List;
 /** The {@code inspect} command, which prints a machine's stored config. */
 public final class MachineInspectCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "inspect";
-    }
-
-    @Override
-    public String usage() {
-        return "Inspect information about a machine";
-    }
-
-    @Override
-    public String description() {
-        return "Argument is a machine name.";
+    public Help help() {
+        return new Help("inspect", "Inspect information about a machine", "Argument is a machine name.");
     }
 
     @Override

@@ -4,11 +4,13 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -16,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * All machines in Docker Machine's store, plus the hosts of the topology if there is one. If a stored machine and a
@@ -25,6 +29,7 @@ import java.util.concurrent.TimeoutException;
  * @param loadErrors the error message of each machine that could not be loaded, by name
  */
 record MachineInventory(List<MachineConfig> machines, Map<String, String> loadErrors) {
+    private static final Pattern NAME_PART = Pattern.compile("\\d+|\\D+");
 
     static MachineInventory load(MachineInvocation invocation) {
         List<MachineConfig> machines = new ArrayList<>();
@@ -43,7 +48,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         } catch (UserError e) {
             invocation.err().println("WARNING: cannot list the hosts of the topology: " + e.getMessage());
         }
-        machines.sort(Comparator.comparing(MachineConfig::name, NaturalOrder.NAMES));
+        machines.sort(Comparator.comparing(MachineConfig::name, MachineInventory::compareNaturally));
         return new MachineInventory(machines, loadErrors);
     }
 
@@ -94,7 +99,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
             executor.shutdownNow();
         }
         loadErrors.forEach((name, error) -> rows.add(MachineRow.unreadable(name, error)));
-        rows.sort(Comparator.comparing(MachineRow::name, NaturalOrder.NAMES));
+        rows.sort(Comparator.comparing(MachineRow::name, MachineInventory::compareNaturally));
         return rows;
     }
 
@@ -105,5 +110,26 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> loadEr
         }
         String master = mastersByDiscoveryUrl().getOrDefault(discovery, "");
         return machine.bool("HostOptions", "SwarmOptions", "Master") ? master + " (master)" : master;
+    }
+
+    /** Sorts names in natural order, ignoring case, so that {@code web2} comes before {@code web10}. */
+    private static int compareNaturally(String first, String second) {
+        Matcher left = NAME_PART.matcher(first.toLowerCase(Locale.ROOT));
+        Matcher right = NAME_PART.matcher(second.toLowerCase(Locale.ROOT));
+        while (true) {
+            boolean leftHasMore = left.find();
+            if (!leftHasMore || !right.find()) {
+                return leftHasMore ? 1 : right.find() ? -1 : first.compareTo(second);
+            }
+            String leftPart = left.group();
+            String rightPart = right.group();
+            boolean bothNumeric = Character.isDigit(leftPart.charAt(0)) && Character.isDigit(rightPart.charAt(0));
+            int order = bothNumeric
+                    ? new BigInteger(leftPart).compareTo(new BigInteger(rightPart))
+                    : leftPart.compareTo(rightPart);
+            if (order != 0) {
+                return order;
+            }
+        }
     }
 }

@@ -20,13 +20,8 @@ public final class MachineLsCommand implements MachineCommand {
                     + "\t{{ .Swarm }}\t{{ .DockerVersion }}\t{{ .Error}}";
 
     @Override
-    public String name() {
-        return "ls";
-    }
-
-    @Override
-    public String usage() {
-        return "List machines";
+    public Help help() {
+        return new Help("ls", "List machines", "");
     }
 
     @Override

@@ -10,18 +10,11 @@ import java.util.List;
 /** The {@code mount} command, which mounts a machine's directory locally with sshfs. */
 public final class MachineMountCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "mount";
-    }
-
-    @Override
-    public String usage() {
-        return "Mount or unmount a directory from a machine with SSHFS.";
-    }
-
-    @Override
-    public String description() {
-        return "Arguments are [machine:][path] [mountpoint]";
+    public Help help() {
+        return new Help(
+                "mount",
+                "Mount or unmount a directory from a machine with SSHFS.",
+                "Arguments are [machine:][path] [mountpoint]");
     }
 
     @Override

@@ -30,18 +30,11 @@ public record MachinePowerCommand(PowerOperation operation) implements MachineCo
     }
 
     @Override
-    public String name() {
-        return operation.name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    public String usage() {
-        return operation.usage;
-    }
-
-    @Override
-    public String description() {
-        return "Argument(s) are one or more machine names.";
+    public Help help() {
+        return new Help(
+                operation.name().toLowerCase(Locale.ROOT),
+                operation.usage,
+                "Argument(s) are one or more machine names.");
     }
 
     @Override

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code ip}, {@code status} and {@code url} commands, which print one line per machine. */
-public record MachinePropertyCommand(String name, String usage, String description) implements MachineCommand {
+public record MachinePropertyCommand(Help help) implements MachineCommand {
 
     @Override
     public void run(MachineInvocation invocation) {
         List<String> names = invocation.targetNames();
-        if (names.size() > 1 && !name.equals("ip")) {
+        if (names.size() > 1 && !help.name().equals("ip")) {
             throw MachineError.failed("Error: Expected one machine name as an argument");
         }
         List<MachineConfig> machines = names.stream().map(invocation::machine).toList();
@@ -32,7 +32,7 @@ public record MachinePropertyCommand(String name, String usage, String descripti
     }
 
     private String readProperty(MachineReader reader, MachineConfig machine) {
-        return switch (name) {
+        return switch (help.name()) {
             case "ip" -> reader.address(machine);
             case "status" -> reader.state(machine).toString();
             default -> reader.url(machine);

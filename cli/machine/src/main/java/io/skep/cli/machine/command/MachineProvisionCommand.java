@@ -8,13 +8,8 @@ import io.skep.cli.machine.invocation.MachineInvocation;
 /** The {@code provision} command, which resumes an interrupted creation and corrects drift on the machine. */
 public final class MachineProvisionCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "provision";
-    }
-
-    @Override
-    public String usage() {
-        return "Re-provision existing machines";
+    public Help help() {
+        return new Help("provision", "Re-provision existing machines", "");
     }
 
     @Override

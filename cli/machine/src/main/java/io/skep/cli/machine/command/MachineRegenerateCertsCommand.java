@@ -14,18 +14,11 @@ import java.util.List;
  */
 public final class MachineRegenerateCertsCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "regenerate-certs";
-    }
-
-    @Override
-    public String usage() {
-        return "Regenerate TLS Certificates for a machine";
-    }
-
-    @Override
-    public String description() {
-        return "Argument(s) are one or more machine names.";
+    public Help help() {
+        return new Help(
+                "regenerate-certs",
+                "Regenerate TLS Certificates for a machine",
+                "Argument(s) are one or more machine names.");
     }
 
     @Override

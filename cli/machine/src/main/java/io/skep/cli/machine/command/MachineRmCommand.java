@@ -14,18 +14,8 @@ import java.util.List;
 /** The {@code rm} command, which destroys a machine and deletes its files from the store. */
 public final class MachineRmCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "rm";
-    }
-
-    @Override
-    public String usage() {
-        return "Remove a machine";
-    }
-
-    @Override
-    public String description() {
-        return "Argument(s) are one or more machine names.";
+    public Help help() {
+        return new Help("rm", "Remove a machine", "Argument(s) are one or more machine names.");
     }
 
     @Override

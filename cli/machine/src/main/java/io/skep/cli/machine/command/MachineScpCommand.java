@@ -12,18 +12,9 @@ import java.util.stream.Stream;
 /** The {@code scp} command, which copies files to, from or between machines. */
 public final class MachineScpCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "scp";
-    }
-
-    @Override
-    public String usage() {
-        return "Copy files between machines";
-    }
-
-    @Override
-    public String description() {
-        return "Arguments are [[user@]machine:][path] [[user@]machine:][path].";
+    public Help help() {
+        return new Help(
+                "scp", "Copy files between machines", "Arguments are [[user@]machine:][path] [[user@]machine:][path].");
     }
 
     @Override

@@ -12,18 +12,9 @@ import java.util.List;
 /** The {@code ssh} command, which opens a shell on a machine or runs one command there. */
 public final class MachineSshCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "ssh";
-    }
-
-    @Override
-    public String usage() {
-        return "Log into or run a command on a machine with SSH.";
-    }
-
-    @Override
-    public String description() {
-        return "Arguments are [machine-name] [command]";
+    public Help help() {
+        return new Help(
+                "ssh", "Log into or run a command on a machine with SSH.", "Arguments are [machine-name] [command]");
     }
 
     @Override

@@ -7,18 +7,11 @@ import io.skep.cli.machine.invocation.MachineInvocation;
 /** The {@code upgrade} command, which installs the latest engine that the machine's package repositories offer. */
 public final class MachineUpgradeCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "upgrade";
-    }
-
-    @Override
-    public String usage() {
-        return "Upgrade a machine to the latest version of Docker";
-    }
-
-    @Override
-    public String description() {
-        return "Argument(s) are one or more machine names.";
+    public Help help() {
+        return new Help(
+                "upgrade",
+                "Upgrade a machine to the latest version of Docker",
+                "Argument(s) are one or more machine names.");
     }
 
     @Override

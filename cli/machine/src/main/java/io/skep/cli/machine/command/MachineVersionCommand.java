@@ -9,13 +9,8 @@ import io.skep.cli.machine.store.MachineConfig;
 /** The {@code version} command, which prints the version of this tool or of a machine's engine. */
 public final class MachineVersionCommand implements MachineCommand {
     @Override
-    public String name() {
-        return "version";
-    }
-
-    @Override
-    public String usage() {
-        return "Show the Docker Machine version or a machine docker version";
+    public Help help() {
+        return new Help("version", "Show the Docker Machine version or a machine docker version", "");
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.provision.ssh.config.SshSyntax;
 import io.skep.provision.tls.context.TlsEngine;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ public final class TopologyMachines implements MachineReader {
                             endpoint.credentials().key().map(Path::toString).orElse(""));
                     fields.put("Jump", endpoint.via().isPresent());
                 });
-        String driver = Values.textOf(host.spec(), "driver").orElse("");
+        String driver = HostOutputs.of(host.spec()).driver().orElse("");
         return MachineConfig.of(name, DRIVER_PREFIX + driver, fields, new LinkedHashMap<>());
     }
 

@@ -8,11 +8,13 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -104,8 +106,9 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
      */
     @Override
     public void refresh(MachineConfig machine, Entries observedSettings) {
-        Values.longOf(observedSettings, "cpus").ifPresent(cpus -> machine.put(cpus, DRIVER_BLOCK, "CPU"));
-        Values.longOf(observedSettings, "memory").ifPresent(bytes -> machine.put(bytes >> 20, DRIVER_BLOCK, "Memory"));
+        Hardware hardware = Hardware.READER.read(observedSettings);
+        hardware.cpus().ifPresent(cpus -> machine.put(cpus, DRIVER_BLOCK, "CPU"));
+        hardware.memory().ifPresent(bytes -> machine.put(bytes >> 20, DRIVER_BLOCK, "Memory"));
     }
 
     /**
@@ -145,5 +148,9 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
         int colon = share.lastIndexOf(':');
         String mountPoint = Path.of("/").resolve(share.substring(colon + 1)).toString();
         return settings.with("folders", Values.textEntries(Map.of(mountPoint, share.substring(0, colon))));
+    }
+
+    private record Hardware(Optional<Long> cpus, Optional<Long> memory) {
+        static final SpecReader<Hardware> READER = SpecReader.of(Hardware.class);
     }
 }

@@ -5,16 +5,16 @@ import java.util.List;
 
 /** A Docker Machine command, such as {@code create} or {@code ls}. */
 public interface MachineCommand {
-    /** Returns the name of the command on the command line. */
-    String name();
+    /**
+     * What the help says about a command.
+     *
+     * @param name the name on the command line
+     * @param usage a one-line summary for the list of commands
+     * @param description describes the positional arguments; empty if there are none
+     */
+    record Help(String name, String usage, String description) {}
 
-    /** Returns a one-line summary for the list of commands. */
-    String usage();
-
-    /** Returns the help text that describes the positional arguments, or an empty string if there are none. */
-    default String description() {
-        return "";
-    }
+    Help help();
 
     /** Returns the flags that the command accepts. */
     default List<MachineFlag> flags() {

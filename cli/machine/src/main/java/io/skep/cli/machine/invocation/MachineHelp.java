@@ -40,7 +40,8 @@ public final class MachineHelp {
         printRows(
                 "  ",
                 commands.stream()
-                        .map(command -> List.of(command.name(), command.usage()))
+                        .map(MachineCommand::help)
+                        .map(help -> List.of(help.name(), help.usage()))
                         .toList());
         out.println();
         out.println("Run '" + program + " COMMAND --help' for more information on a command.");
@@ -49,13 +50,14 @@ public final class MachineHelp {
 
     /** Prints the help for one command. */
     public void printCommandHelp(MachineCommand command, List<MachineFlag> flags) {
-        out.println("Usage: " + program + " " + command.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
+        MachineCommand.Help help = command.help();
+        out.println("Usage: " + program + " " + help.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
         out.println();
-        out.println(command.usage());
-        if (!command.description().isEmpty()) {
+        out.println(help.usage());
+        if (!help.description().isEmpty()) {
             out.println();
             out.println("Description:");
-            out.println(GAP + command.description().replace("%s", program));
+            out.println(GAP + help.description().replace("%s", program));
         }
         if (!flags.isEmpty()) {
             out.println();

@@ -13,9 +13,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -67,8 +70,7 @@ public record MachineStore(Path root) {
         }
         Path file = directory(name).resolve("config.json");
         try {
-            return new MachineConfig(
-                    name, MachineConfigMigration.migrate(GoJson.parseObject(Files.readString(file)), file, this));
+            return new MachineConfig(name, migrate(GoJson.parseObject(Files.readString(file)), file));
         } catch (JacksonException e) {
             throw MachineError.failed(
                     "Error loading host \"" + name + "\": " + file + " is not JSON: " + e.getOriginalMessage());
@@ -135,5 +137,48 @@ public record MachineStore(Path root) {
         Path lock = certificateDirectory().resolve(".lock");
         createParentDirectory(lock);
         return lock;
+    }
+
+    /**
+     * Returns the document with its paths pointing into this store, even if the machine's directory was copied from
+     * another store. Fails unless the config version is 3.
+     */
+    private Map<String, @Nullable Object> migrate(Map<String, @Nullable Object> document, Path file) {
+        int version = document.get("ConfigVersion") instanceof Number number ? number.intValue() : 0;
+        if (version > CONFIG_VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version
+                    + ", but this version of skep supports only up to version " + CONFIG_VERSION
+                    + ". Use a newer version of skep.");
+        }
+        if (version < CONFIG_VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version
+                    + ". Run any docker-machine 0.16 command on this machine once to migrate it to version "
+                    + CONFIG_VERSION + ".");
+        }
+        Object storedRoot = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
+        String newRoot = root.toString();
+        if (!(storedRoot instanceof String oldRoot) || oldRoot.isEmpty() || oldRoot.equals(newRoot)) {
+            return document;
+        }
+        return rebase(document, oldRoot, newRoot);
+    }
+
+    private static Map<String, @Nullable Object> rebase(Map<?, ?> map, String oldRoot, String newRoot) {
+        Map<String, @Nullable Object> rebased = new LinkedHashMap<>();
+        map.forEach((name, value) -> rebased.put(String.valueOf(name), rebaseValue(value, oldRoot, newRoot)));
+        return rebased;
+    }
+
+    private static @Nullable Object rebaseValue(@Nullable Object value, String oldRoot, String newRoot) {
+        return switch (value) {
+            case Map<?, ?> map -> rebase(map, oldRoot, newRoot);
+            case List<?> list ->
+                list.stream()
+                        .map(element -> rebaseValue(element, oldRoot, newRoot))
+                        .toList();
+            case String path
+            when path.equals(oldRoot) || path.startsWith(oldRoot + "/") -> newRoot + path.substring(oldRoot.length());
+            case null, default -> value;
+        };
     }
 }

@@ -58,7 +58,7 @@ public final class GoTemplate {
                 case GoTemplateNode.Output(var pipeline) -> {
                     Object value = evaluatePipeline(pipeline, dot, variables);
                     if (pipeline.variables().isEmpty()) {
-                        out.append(GoValueFormat.format(value));
+                        out.append(GoTemplateFunctions.formatValue(value));
                     }
                 }
                 case GoTemplateNode.Branch branch -> {
@@ -108,7 +108,8 @@ public final class GoTemplate {
                 }
             }
             default ->
-                throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.format(value));
+                throw new GoTemplateException(
+                        "template: range can't iterate over " + GoTemplateFunctions.formatValue(value));
         }
         return elements;
     }

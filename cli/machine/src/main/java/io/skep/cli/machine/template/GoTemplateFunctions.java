@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +41,9 @@ final class GoTemplateFunctions {
             "upper",
             "title");
     private static final Pattern FORMAT_VERB = Pattern.compile("%(-?\\d*)([%vsdqtf])");
+
+    /** Go formats numbers of this magnitude and above with an exponent. */
+    private static final BigDecimal EXPONENT_THRESHOLD = new BigDecimal("1e21");
 
     private GoTemplateFunctions() {}
 
@@ -76,8 +80,9 @@ final class GoTemplateFunctions {
             case "ge" -> compare(name, args) >= 0;
             case "len" -> length(argument(name, args, 1, 0));
             case "index" -> index(args);
-            case "print" -> args.stream().map(GoValueFormat::format).collect(Collectors.joining());
-            case "println" -> args.stream().map(GoValueFormat::format).collect(Collectors.joining(" ")) + "\n";
+            case "print" -> args.stream().map(GoTemplateFunctions::formatValue).collect(Collectors.joining());
+            case "println" ->
+                args.stream().map(GoTemplateFunctions::formatValue).collect(Collectors.joining(" ")) + "\n";
             case "printf" -> printf(args);
             case "json" -> GoJson.compact(argument(name, args, 1, 0));
             case "prettyjson" -> GoJson.prettySorted(argument(name, args, 1, 0));
@@ -85,17 +90,17 @@ final class GoTemplateFunctions {
                 Object list = argument(name, args, 2, 0);
                 yield list instanceof List<?> elements
                         ? elements.stream()
-                                .map(GoValueFormat::format)
-                                .collect(Collectors.joining(GoValueFormat.format(args.get(1))))
-                        : GoValueFormat.format(list);
+                                .map(GoTemplateFunctions::formatValue)
+                                .collect(Collectors.joining(formatValue(args.get(1))))
+                        : formatValue(list);
             }
             case "split" ->
-                Arrays.asList(GoValueFormat.format(argument(name, args, 2, 0))
-                        .split(Pattern.quote(GoValueFormat.format(args.get(1))), -1));
-            case "lower" -> GoValueFormat.format(argument(name, args, 1, 0)).toLowerCase(Locale.ROOT);
-            case "upper" -> GoValueFormat.format(argument(name, args, 1, 0)).toUpperCase(Locale.ROOT);
+                Arrays.asList(
+                        formatValue(argument(name, args, 2, 0)).split(Pattern.quote(formatValue(args.get(1))), -1));
+            case "lower" -> formatValue(argument(name, args, 1, 0)).toLowerCase(Locale.ROOT);
+            case "upper" -> formatValue(argument(name, args, 1, 0)).toUpperCase(Locale.ROOT);
             case "title" -> {
-                String text = GoValueFormat.format(argument(name, args, 1, 0));
+                String text = formatValue(argument(name, args, 1, 0));
                 yield text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
             }
             default -> throw new IllegalArgumentException(name);
@@ -148,7 +153,7 @@ final class GoTemplateFunctions {
             case List<?> list -> list.size();
             case Map<?, ?> map -> map.size();
             case null, default ->
-                throw new GoTemplateException("template: :1: error calling len: len of " + GoValueFormat.format(value));
+                throw new GoTemplateException("template: :1: error calling len: len of " + formatValue(value));
         };
     }
 
@@ -167,7 +172,7 @@ final class GoTemplateFunctions {
                 }
                 case null, default ->
                     throw new GoTemplateException(
-                            "template: :1: error calling index: can't index item of " + GoValueFormat.format(value));
+                            "template: :1: error calling index: can't index item of " + formatValue(value));
             };
         }
         return value;
@@ -176,7 +181,7 @@ final class GoTemplateFunctions {
     /** Implements {@code printf} with the verbs {@code %v %s %d %q %t %f} and widths. */
     private static String printf(List<@Nullable Object> args) {
         List<@Nullable Object> remaining = new ArrayList<>(args);
-        String format = GoValueFormat.format(remaining.isEmpty() ? "" : remaining.removeFirst());
+        String format = formatValue(remaining.isEmpty() ? "" : remaining.removeFirst());
         Collections.reverse(remaining);
         return FORMAT_VERB
                 .matcher(format)
@@ -190,8 +195,38 @@ final class GoTemplateFunctions {
         if (remaining.isEmpty()) {
             return "%!" + verb + "(MISSING)";
         }
-        String text = GoValueFormat.format(remaining.removeLast());
+        String text = formatValue(remaining.removeLast());
         String quoted = verb.equals("q") ? GoJson.compact(text) : text;
         return width.isEmpty() || width.equals("-") ? quoted : String.format(Locale.ROOT, "%" + width + "s", quoted);
+    }
+
+    /** Formats values as Go's {@code fmt} package does with {@code %v}. */
+    static String formatValue(@Nullable Object value) {
+        return value == null ? "<no value>" : formatNested(value);
+    }
+
+    private static String formatNested(@Nullable Object value) {
+        return switch (value) {
+            case null -> "<nil>";
+            case Map<?, ?> map -> {
+                Map<String, @Nullable Object> sorted = new TreeMap<>();
+                map.forEach((name, element) -> sorted.put(String.valueOf(name), element));
+                yield sorted.entrySet().stream()
+                        .map(entry -> entry.getKey() + ":" + formatNested(entry.getValue()))
+                        .collect(Collectors.joining(" ", "map[", "]"));
+            }
+            case List<?> list ->
+                list.stream().map(GoTemplateFunctions::formatNested).collect(Collectors.joining(" ", "[", "]"));
+            case Number number -> formatNumber(number);
+            default -> value.toString();
+        };
+    }
+
+    private static String formatNumber(Number number) {
+        BigDecimal decimal = new BigDecimal(number.toString());
+        if (decimal.abs().compareTo(EXPONENT_THRESHOLD) >= 0) {
+            return number.toString();
+        }
+        return decimal.signum() == 0 ? "0" : decimal.stripTrailingZeros().toPlainString();
     }
 }

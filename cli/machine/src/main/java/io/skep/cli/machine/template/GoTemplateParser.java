@@ -1,9 +1,10 @@
 package io.skep.cli.machine.template;
 
+import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken;
+import io.skep.cli.machine.template.GoTemplateLexer.GoTemplateToken.TokenType;
 import io.skep.cli.machine.template.GoTemplateNode.Command;
 import io.skep.cli.machine.template.GoTemplateNode.Operand;
 import io.skep.cli.machine.template.GoTemplateNode.Pipeline;
-import io.skep.cli.machine.template.GoTemplateToken.TokenType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

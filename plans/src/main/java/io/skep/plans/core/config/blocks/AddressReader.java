@@ -7,14 +7,13 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.GetAttribute;
-import io.skep.plans.hcl.syntax.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,9 +112,7 @@ public final class AddressReader {
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Invalid address", "There is no block type \"" + keyword + "\".", expression.range());
-            evaluation.report(NameSuggester.hint(keyword, types.keySet())
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            evaluation.report(diagnostic.suggesting(keyword, types.keySet()));
             return Optional.empty();
         }
         String name = Declarations.SINGLETON_NAME;

@@ -15,6 +15,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -113,9 +114,7 @@ public final class Declarations {
                     "Only blocks are allowed at the top level of a topology, but \"" + attribute.name()
                             + "\" is an attribute.",
                     attribute.nameRange());
-            diagnostics.add(NameSuggester.hint(attribute.name(), knownBlockTypes())
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            diagnostics.add(diagnostic.suggesting(attribute.name(), knownBlockTypes()));
         }
         body.blocks().forEach(this::collect);
     }
@@ -169,7 +168,7 @@ public final class Declarations {
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown block", "There is no block type \"" + block.type() + "\".", block.typeRange());
-            diagnostics.add(TerraformBlockHints.hint(block.type())
+            diagnostics.add(terraformBlockHint(block.type())
                     .or(() -> NameSuggester.hint(block.type(), knownBlockTypes()))
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
@@ -228,5 +227,19 @@ public final class Declarations {
         TreeSet<String> names = new TreeSet<>(BUILT_IN_BLOCK_TYPES);
         names.addAll(types.keySet());
         return names;
+    }
+
+    /** Suggests what to write instead of a top-level Terraform block that a topology does not support. */
+    private static Optional<String> terraformBlockHint(String type) {
+        return Optional.ofNullable(
+                switch (type) {
+                    case "terraform" ->
+                        "Settings go in skep { ... } and the backend in skep { state { ... } }. The workspace is skep.workspace.";
+                    case "provider" -> "Each host names its driver: host \"NAME\" { driver \"TYPE\" { ... } }.";
+                    case "resource" ->
+                        "A resource's type is the block's type, as in host \"NAME\" { ... }. Run `skep explain` to list the types.";
+                    case "data" -> "skep has no data sources. Pass the value as a variable, or read it with file().";
+                    default -> null;
+                });
     }
 }

@@ -11,15 +11,14 @@ import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.GetAttribute;
-import io.skep.plans.hcl.syntax.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.GetIndex;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.TemplateWrap;
-import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.value.NameSuggester;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,9 +92,7 @@ final class DependsOn {
                     "Unknown " + reference.root(),
                     "There is no " + reference.root() + " named \"" + name + "\".",
                     expression.range());
-            evaluation.report(NameSuggester.hint(name, blocksByName.keySet())
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            evaluation.report(diagnostic.suggesting(name, blocksByName.keySet()));
             return List.of();
         }
         return resolveInstances(block, literalKey(item), expression);

@@ -8,9 +8,9 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Parentheses;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Label;
-import io.skep.plans.hcl.syntax.Parentheses;
-import io.skep.plans.hcl.syntax.TupleConstructor;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -133,7 +133,7 @@ final class DynamicBlocks {
         if (attribute.isEmpty()) {
             return fallback;
         }
-        Optional<String> name = Keywords.of(attribute.get().expression());
+        Optional<String> name = LifecycleReader.keyword(attribute.get().expression());
         if (name.isPresent()) {
             return name.get();
         }

@@ -90,4 +90,36 @@ public final class ExpressionSession {
     public List<DiagnosticValue> referencedValues(Expression expression) {
         return Evaluator.referencedValues(expression, scope);
     }
+
+    /**
+     * Wraps a {@link Root.Group} and passes each member through a resolver, which replaces unknown values that have since
+     * become known.
+     */
+    private record ResolvingGroup(Root.Group delegate, UnaryOperator<Value> resolver) implements Root.Group {
+
+        @Override
+        public String noun() {
+            return delegate.noun();
+        }
+
+        @Override
+        public Collection<String> members() {
+            return delegate.members();
+        }
+
+        @Override
+        public Optional<Value> member(String name, Optional<Value> accessedKey) {
+            return delegate.member(name, accessedKey).map(resolver);
+        }
+
+        @Override
+        public Value whole() {
+            return resolver.apply(delegate.whole());
+        }
+
+        @Override
+        public String missing(String name) {
+            return delegate.missing(name);
+        }
+    }
 }

@@ -10,15 +10,17 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Variable;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +72,7 @@ final class LifecycleReader {
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
         Scope selfScope = scope.withValues(Map.of("self", self));
         Optional<Expression> ignored = block.body().attribute("ignore_changes").map(AttributeSyntax::expression);
-        boolean ignoresAll = ignored.flatMap(Keywords::of).equals(Optional.of("all"));
+        boolean ignoresAll = ignored.flatMap(LifecycleReader::keyword).equals(Optional.of("all"));
         ConditionReader conditions = new ConditionReader(evaluation);
         return new Lifecycle(
                 readFlag(block, "prevent_destroy", selfScope),
@@ -121,8 +123,7 @@ final class LifecycleReader {
         if (!names.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown attribute", "There is no attribute \"" + name + "\" to ignore.", expression.range());
-            evaluation.report(
-                    NameSuggester.hint(name, names).map(diagnostic::withHint).orElse(diagnostic));
+            evaluation.report(diagnostic.suggesting(name, names));
         }
     }
 
@@ -163,5 +164,17 @@ final class LifecycleReader {
                 "\"" + name + "\" must be a list" + (name.equals("ignore_changes") ? " or the keyword all." : "."),
                 attribute.get().expression().range()));
         return List.of();
+    }
+
+    /**
+     * Reads a bare word, such as the {@code all} of {@code ignore_changes = all}. YAML and JSON have no bare words, so a
+     * string that holds an identifier counts too.
+     */
+    static Optional<String> keyword(Expression expression) {
+        return switch (expression) {
+            case Variable variable -> Optional.of(variable.name());
+            case Literal.Text text when ValuePrinter.isIdentifier(text.value()) -> Optional.of(text.value());
+            default -> Optional.empty();
+        };
     }
 }

@@ -12,7 +12,6 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Conversions;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -173,9 +172,7 @@ final class ModuleCalls {
                         "Unknown variable",
                         block.title() + " has no variable \"" + attribute.name() + "\".",
                         attribute.nameRange());
-                evaluation.report(NameSuggester.hint(attribute.name(), variables)
-                        .map(diagnostic::withHint)
-                        .orElse(diagnostic));
+                evaluation.report(diagnostic.suggesting(attribute.name(), variables));
                 valid = false;
             }
         }

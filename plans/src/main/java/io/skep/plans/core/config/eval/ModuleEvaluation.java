@@ -19,6 +19,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * Lazily evaluates the declarations of one directory, either as the root module or as one instance of a child module.
@@ -184,13 +186,13 @@ final class ModuleEvaluation {
             blocks.put(type.name(), blocksByName);
             BlockInstances singleton = blocksByName.get(Declarations.SINGLETON_NAME);
             if (type.hasLabel()) {
-                roots.put(type.name(), new BlockGroup(type.name(), blocksByName));
+                roots.put(type.name(), new BlockGroup<>(type.name(), blocksByName, BlockInstances::referenceValue));
             } else if (singleton != null) {
                 roots.put(type.name(), new SingletonBlock(type.name(), singleton));
             }
         }
         declarations.modules().forEach((name, block) -> modules.put(name, new ModuleCalls(block, this, evaluation)));
-        roots.put("module", new ModuleGroup(modules));
+        roots.put("module", new BlockGroup<>("module", modules, ModuleCalls::referenceValue));
         roots.put(
                 "var",
                 new ValueGroup(
@@ -237,5 +239,58 @@ final class ModuleEvaluation {
         paths.put("root", Values.text("."));
         paths.put("module", Values.text(location.directory().isEmpty() ? "." : location.directory()));
         return new Entries(paths);
+    }
+
+    /**
+     * Binds the name of a block type, such as {@code host}, or the name {@code module} in expressions. The members of the
+     * group are the blocks by name. Referencing one adds a dependency on its resources.
+     */
+    private record BlockGroup<B>(
+            String noun, SortedMap<String, B> blocks, BiFunction<B, Optional<Value>, Value> reference)
+            implements Root.Group {
+
+        @Override
+        public Collection<String> members() {
+            return blocks.keySet();
+        }
+
+        @Override
+        public Optional<Value> member(String name, Optional<Value> accessedKey) {
+            return Optional.ofNullable(blocks.get(name)).map(block -> reference.apply(block, accessedKey));
+        }
+
+        @Override
+        public Value whole() {
+            TreeMap<String, Value> values = new TreeMap<>();
+            blocks.forEach((name, block) -> values.put(name, reference.apply(block, Optional.empty())));
+            return new Entries(values);
+        }
+    }
+
+    /**
+     * Binds the name of a block type without a label, such as {@code swarm}, in expressions. The members of the group are
+     * the attributes of the only block of that type.
+     */
+    private record SingletonBlock(String type, BlockInstances block) implements Root.Group {
+
+        @Override
+        public String noun() {
+            return "attribute of " + type;
+        }
+
+        @Override
+        public Collection<String> members() {
+            return whole() instanceof Entries(var entries) ? entries.keySet() : List.of();
+        }
+
+        @Override
+        public Optional<Value> member(String name, Optional<Value> accessedKey) {
+            return whole() instanceof Entries(var entries) ? Optional.ofNullable(entries.get(name)) : Optional.empty();
+        }
+
+        @Override
+        public Value whole() {
+            return block.referenceValue(Optional.empty());
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.eval.UnknownDescription;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Address;
@@ -114,7 +113,7 @@ final class Repetition {
             reportError(
                     name + " known only after apply",
                     "The number of instances must be known at plan time, but this value depends on "
-                            + UnknownDescription.describe(value) + ".",
+                            + OpaqueValues.describeUnknown(value) + ".",
                     range);
             return false;
         }

@@ -3,7 +3,6 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.config.TopologyDigest;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.blocks.ExpiryReader;
 import io.skep.plans.core.config.blocks.StateBlockReader;
@@ -93,7 +92,7 @@ public final class TopologyEvaluation {
                 root.evaluatedOutputs(),
                 sourceTexts,
                 nonSensitive,
-                TopologyDigest.of(sourceTexts, nonSensitive),
+                Topology.digestOf(sourceTexts, nonSensitive),
                 directives));
     }
 

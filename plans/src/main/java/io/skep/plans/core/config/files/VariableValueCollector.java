@@ -11,12 +11,11 @@ import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.ObjectConstructor;
-import io.skep.plans.hcl.syntax.ObjectEntry;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,9 +90,7 @@ public final class VariableValueCollector {
         if (!declaredNames.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown variable", "There is no variable named \"" + name + "\", but -var sets it.");
-            diagnostics.add(NameSuggester.hint(name, declaredNames)
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            diagnostics.add(diagnostic.suggesting(name, declaredNames));
             return;
         }
         values.put(name, new VariableValue.Raw(text, "-var " + name));
@@ -170,8 +167,6 @@ public final class VariableValueCollector {
         }
         Diagnostic diagnostic =
                 Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", range);
-        diagnostics.add(NameSuggester.hint(name, declaredNames)
-                .map(diagnostic::withHint)
-                .orElse(diagnostic));
+        diagnostics.add(diagnostic.suggesting(name, declaredNames));
     }
 }

@@ -4,7 +4,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.NameSuggester;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -51,7 +50,6 @@ public final class AllowedNames {
     private void reportUnknown(String kind, String name, SourceRange range, Set<String> allowed) {
         Diagnostic diagnostic =
                 Diagnostic.error("Unknown " + kind, title + " has no " + kind + " \"" + name + "\".", range);
-        reporter.accept(
-                NameSuggester.hint(name, allowed).map(diagnostic::withHint).orElse(diagnostic));
+        reporter.accept(diagnostic.suggesting(name, allowed));
     }
 }

@@ -6,15 +6,14 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.hcl.syntax.ObjectConstructor;
-import io.skep.plans.hcl.syntax.ObjectEntry;
-import io.skep.plans.hcl.syntax.TupleConstructor;
-import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.TreeMap;
@@ -124,8 +123,7 @@ public final class TypeConstraintParser {
     private static EvaluationFailure unknownType(String name, Expression expression) {
         Diagnostic diagnostic =
                 Diagnostic.error("Invalid type", "There is no type \"" + name + "\".", expression.range());
-        return new EvaluationFailure(List.of(
-                NameSuggester.hint(name, KEYWORDS).map(diagnostic::withHint).orElse(diagnostic)));
+        return new EvaluationFailure(List.of(diagnostic.suggesting(name, KEYWORDS)));
     }
 
     private static EvaluationFailure invalidType(String detail, Expression expression) {

@@ -4,6 +4,7 @@ import static io.skep.plans.text.eval.function.ParameterType.LIST;
 import static io.skep.plans.text.eval.function.ParameterType.MAP;
 import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
+import io.skep.plans.text.eval.function.Function.FunctionParameter;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;

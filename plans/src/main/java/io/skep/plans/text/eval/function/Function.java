@@ -126,4 +126,7 @@ public final class Function {
                             + Wording.count(parameters.size(), "argument") + ", but the call has " + actualCount + ".");
         }
     }
+
+    /** The name and type of a function parameter. */
+    record FunctionParameter(String name, ParameterType type) {}
 }

@@ -1,6 +1,7 @@
 package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.codec.OperandException;
+import io.skep.plans.text.eval.function.Function.FunctionParameter;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;

@@ -1,7 +1,0 @@
-package io.skep.plans.hcl.syntax;
-
-import io.skep.plans.text.SourceRange;
-
-/** A conditional expression, {@code condition ? whenTrue : whenFalse}. */
-public record Conditional(Expression condition, Expression whenTrue, Expression whenFalse, SourceRange range)
-        implements Expression {}

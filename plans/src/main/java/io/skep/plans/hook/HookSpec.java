@@ -1,0 +1,49 @@
+package io.skep.plans.hook;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of a hook. A list omits the items that are unknown until apply.
+ *
+ * <p>The {@code declared} components hold a field as it is, to tell an unset one from an unknown one.
+ */
+record HookSpec(
+        List<String> on,
+        List<String> local,
+        List<String> remote,
+        Optional<String> runOn,
+        List<String> hosts,
+        Map<String, String> environment,
+        Duration timeout,
+        @Named(HookBlock.LOCAL) Value declaredLocal,
+        @Named(HookBlock.HOSTS) Value declaredHosts,
+        @Named(HookBlock.ENVIRONMENT) Entries declaredEnvironment,
+        @Named(HookBlock.TIMEOUT) String timeoutText) {
+    private static final SpecReader<HookSpec> READER = SpecReader.of(HookSpec.class, HookBlock.SCHEMA);
+
+    static HookSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    boolean runsFor(HookEvent event, Address host) {
+        return on.contains(event.keyword())
+                && (declaredHosts instanceof Value.Nothing
+                        || hosts.stream().anyMatch(selector -> Hooks.matches(selector, host)));
+    }
+
+    /** Returns the host that {@code run_on} refers to. Outside modules, a reference is stored without its kind. */
+    Optional<Address> runOnHost() {
+        return runOn.map(reference -> Hooks.parseSelector(reference)
+                .or(() -> Hooks.parseSelector(Kinds.HOST + "." + reference))
+                .orElseGet(() -> Address.of(Kinds.HOST, reference)));
+    }
+}
