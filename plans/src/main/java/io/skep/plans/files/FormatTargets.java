@@ -1,6 +1,6 @@
 package io.skep.plans.files;
 
-import io.skep.plans.core.config.files.DirectoryFiles;
+import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -67,7 +67,7 @@ public final class FormatTargets {
                         && !entry.getFileName().toString().startsWith(".")
                         && !Files.isSymbolicLink(entry)) {
                     collect(entry, true, found);
-                } else if (!isDirectory && isFormattable(entry) && !DirectoryFiles.isMetadata(entry)) {
+                } else if (!isDirectory && isFormattable(entry) && !TopologyFiles.isMetadata(entry)) {
                     found.add(entry);
                 }
             }

@@ -2,12 +2,20 @@ package io.skep.plans.testing;
 
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.eval.Policy;
-import io.skep.plans.core.config.files.DirectoryFiles;
+import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.data.BlockShape;
+import io.skep.plans.hcl.data.BlockShapes;
+import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Documents;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
@@ -17,8 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -83,7 +94,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
                 try (Stream<Path> entries = Files.list(searchDirectory)) {
                     entries.filter(file -> FILE_NAME.matcher(file.toString()).matches()
                                     && Files.isRegularFile(file)
-                                    && !DirectoryFiles.isMetadata(file))
+                                    && !TopologyFiles.isMetadata(file))
                             .forEach(
                                     file -> found.put(directory.relativize(file).toString(), file));
                 } catch (IOException e) {
@@ -120,6 +131,84 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
             throw new UserError("File " + name + " is not valid UTF-8: " + e.getMessage() + ".", e);
         } catch (IOException e) {
             throw new UserError("Cannot read " + name + ": " + UserFiles.reason(e) + ".", e);
+        }
+    }
+
+    /** Parses the structure of test files. Expressions are not evaluated until the tests run. */
+    public static final class TestFileReader {
+
+        private static final BlockShape UNLABELED = BlockShape.labels(0);
+        private static final BlockShapes SHAPES = BlockShapes.of(Map.of(
+                "variables",
+                UNLABELED,
+                "run",
+                BlockShape.of(
+                        1,
+                        BlockShapes.of(Map.of(
+                                "variables",
+                                UNLABELED,
+                                "plan_options",
+                                UNLABELED,
+                                "world",
+                                UNLABELED,
+                                "assert",
+                                UNLABELED)))));
+
+        private final Diagnostics problems;
+
+        /** Creates a reader that adds all errors to {@code problems}. */
+        public TestFileReader(Diagnostics problems) {
+            this.problems = problems;
+        }
+
+        /** Parses as much of a file as its errors allow. Returns empty if none of it could be parsed. */
+        public Optional<TestFile> read(SourceFile source) {
+            return new DocumentReader(SHAPES, problems).read(source).map(this::toTestFile);
+        }
+
+        private TestFile toTestFile(Document document) {
+            Body body = document.body();
+            AllowedNames.check("A test file", body, Set.of(), Set.of("variables", "run"), problems::add);
+            List<Block> runs =
+                    body.blocks("run").stream().filter(this::checkHasName).toList();
+            rejectDuplicateNames(runs);
+            return new TestFile(
+                    document,
+                    readVariables(body),
+                    runs.stream()
+                            .map(block -> new RunBlockReader(problems, block).read())
+                            .toList());
+        }
+
+        /** Returns the attributes of the body's single {@code variables} block. */
+        private List<AttributeSyntax> readVariables(Body body) {
+            return RunBlockReader.singleBlock(body, "variables", problems)
+                    .map(block -> RunBlockReader.attributesOf(block, problems))
+                    .orElse(List.of());
+        }
+
+        private boolean checkHasName(Block run) {
+            if (run.labels().size() == 1) {
+                return true;
+            }
+            problems.error(
+                    "Missing run name",
+                    "A run block requires exactly one label, for example: run \"creates_hosts\" { ... }.",
+                    run.header());
+            return false;
+        }
+
+        private void rejectDuplicateNames(List<Block> runs) {
+            Map<String, Block> byName = new HashMap<>();
+            for (Block run : runs) {
+                Block previous = byName.putIfAbsent(run.labels().getFirst().text(), run);
+                if (previous != null) {
+                    problems.add(Diagnostic.error(
+                            "Duplicate run name",
+                            run.title() + " is already declared at " + previous.header() + ".",
+                            run.header()));
+                }
+            }
         }
     }
 }

@@ -10,7 +10,6 @@ import io.skep.drivers.host.OrphanStateStore;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
-import io.skep.plans.core.apply.FileUploader;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Step;
@@ -149,10 +148,6 @@ public final class SwarmOperationRunner {
     /** Returns access to the hosts at the addresses that a refresh found. */
     public HostAccess hostAccess(RefreshResult refresh) {
         return new HostAccess(operationContext(), refresh.context());
-    }
-
-    public FileUploader fileUploader(RefreshResult refresh) {
-        return new FileUploader(operationContext(), refresh.context());
     }
 
     /** Prints a message in the human-readable output. */

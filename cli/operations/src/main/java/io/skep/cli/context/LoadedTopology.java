@@ -5,7 +5,7 @@ import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
-import io.skep.plans.core.config.files.DirectoryFiles;
+import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
@@ -171,7 +171,7 @@ public record LoadedTopology(
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return DirectoryFiles.variableFiles(files.toList()).stream()
+            return TopologyFiles.selectVariableFiles(files.toList()).stream()
                     .<VariableInput>map(VariableInput.VarFile::new)
                     .toList();
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -92,7 +93,8 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
                 copy.clock(),
                 copy.lineageGenerator(),
                 1,
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
         this.restarted = plan.changes().stream()
                 .filter(change -> EngineOutage.describe(change).isPresent())
                 .map(Change::address)

@@ -17,6 +17,7 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
@@ -159,7 +160,8 @@ public final class ClusterCopy implements AutoCloseable {
                 clock,
                 ownership::lineage,
                 simulated ? 1 : real.parallelism(),
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
     }
 
     /** Removes the copy. It needs neither the copy's state nor a working swarm, so it also works after any failure. */

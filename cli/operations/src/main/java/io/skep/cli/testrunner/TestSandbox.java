@@ -8,6 +8,7 @@ import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.fake.FakePace;
@@ -93,7 +94,8 @@ final class TestSandbox implements AutoCloseable {
                 clock,
                 lineage::toString,
                 1,
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
     }
 
     /** Returns the current state. */

@@ -29,6 +29,7 @@ import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
@@ -396,7 +397,8 @@ public final class SimulationHarness implements AutoCloseable {
                 clock,
                 () -> LINEAGE,
                 1,
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
     }
 
     private void onEvent(Event event) {

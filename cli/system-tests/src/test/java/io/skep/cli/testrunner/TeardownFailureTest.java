@@ -14,7 +14,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
-import io.skep.plans.testing.TestFileReader;
+import io.skep.plans.testing.TestFiles.TestFileReader;
 import io.skep.plans.testing.TestRunResult;
 import io.skep.plans.testing.TestStatus;
 import io.skep.plans.testing.TestTotals;

@@ -1,6 +1,7 @@
 package io.skep.plans.backends.http;
 
 import io.skep.plans.backends.remote.RemoteBackend;
+import io.skep.plans.core.store.ProcessIdentity;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -9,17 +10,29 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The server's lock in Terraform's HTTP protocol, acquired for one write and released immediately. The lock never
  * expires, so this class cleans up after a request whose response was lost. Not thread-safe.
  */
 final class HttpLock {
+
+    /** The ID of a lock whose server does not describe it. */
+    private static final String UNKNOWN = "unknown";
+
+    private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
     private final HttpSettings settings;
     private final Map<String, String> headers;
     private final HttpTransport transport;
@@ -90,7 +103,7 @@ final class HttpLock {
      */
     void release(ServerLock lock) throws IOException {
         HttpResponse<byte[]> response =
-                transport.send(settings.unlockMethod(), address(), jsonHeaders(), LockInfo.toBytes(lock));
+                transport.send(settings.unlockMethod(), address(), jsonHeaders(), toLockInfo(lock));
         if (response.statusCode() / 100 != 2 && !isConflict(response)) {
             throw failure(settings.unlockMethod(), response, address().toString());
         }
@@ -100,20 +113,20 @@ final class HttpLock {
     private Optional<ServerLock> acquire() throws IOException {
         boolean mayBeHeld = unreleasedLock.isPresent();
         ServerLock ownLock = unreleasedLock.orElseGet(
-                () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
+                () -> lockOfThisProcess(UUID.randomUUID().toString()));
         URI address = address();
         unreleasedLock = Optional.of(ownLock);
         HttpResponse<byte[]> response =
-                transport.send(settings.lockMethod(), address, jsonHeaders(), LockInfo.toBytes(ownLock));
+                transport.send(settings.lockMethod(), address, jsonHeaders(), toLockInfo(ownLock));
         if (response.statusCode() == 200) {
             return Optional.empty();
         } else if (!isConflict(response)) {
             throw failure(settings.lockMethod(), response, address.toString());
         }
-        ServerLock holder = LockInfo.parse(response.body());
+        ServerLock holder = parseLockInfo(response.body());
         if (mayBeHeld && holder.id().equals(ownLock.id())) {
             return Optional.empty();
-        } else if (mayBeHeld && holder.id().equals(LockInfo.UNKNOWN)) {
+        } else if (mayBeHeld && holder.id().equals(UNKNOWN)) {
             // The server does not identify the holder, which may be this process.
             releaseOwn();
             return acquire();
@@ -165,5 +178,90 @@ final class HttpLock {
         Map<String, String> requestHeaders = new TreeMap<>(headers);
         requestHeaders.put("content-type", "application/json");
         return requestHeaders;
+    }
+
+    /** Describes a lock that this process takes now. */
+    private static ServerLock lockOfThisProcess(String id) {
+        return new ServerLock(
+                id,
+                "write",
+                System.getProperty("user.name", "?"),
+                Instant.now().toString(),
+                Optional.of(ProcessIdentity.current()));
+    }
+
+    /**
+     * Returns the body of a lock or unlock request, with skep's process in the field {@code Info}. As in Terraform, the
+     * body is empty if the lock's ID is unknown.
+     */
+    static byte[] toLockInfo(ServerLock lock) {
+        if (lock.id().equals(UNKNOWN)) {
+            return new byte[0];
+        }
+        ObjectNode info = JsonNodeFactory.instance.objectNode();
+        info.put("ID", lock.id()).put("Operation", lock.operation());
+        info.put(
+                        "Info",
+                        lock.process()
+                                .map(process -> toJson(process, lock.id()))
+                                .orElse(""))
+                .put("Who", lock.user());
+        info.put("Version", "skep").put("Created", Instant.now().toString()).put("Path", "");
+        return info.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Parses the response body of a rejected lock request. */
+    private static ServerLock parseLockInfo(byte[] body) {
+        JsonNode info = parseOrEmpty(new String(body, StandardCharsets.UTF_8));
+        String id = fieldOrUnknown(info, "ID");
+        JsonNode process = parseOrEmpty(fieldOrUnknown(info, "Info"));
+        // GitLab stores only the ID, the user and the time. It fills the other fields from the rejected request.
+        boolean echoed = !process.path("lock").asString(id).equals(id);
+        return new ServerLock(
+                id,
+                fieldOrUnknown(info, "Operation"),
+                fieldOrUnknown(info, "Who"),
+                fieldOrUnknown(info, "Created"),
+                echoed ? Optional.empty() : parseProcess(process));
+    }
+
+    private static String toJson(ProcessIdentity process, String lockId) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("lock", lockId)
+                .put("host", process.machineName())
+                .put("machine", process.machineId())
+                .put("boot", process.bootId())
+                .put("pid_namespace", process.pidNamespace())
+                .put("pid", process.pid())
+                .put("started", process.startTimeMillis())
+                .toString();
+    }
+
+    private static Optional<ProcessIdentity> parseProcess(JsonNode info) {
+        if (!info.path("machine").isString() || !info.path("pid").isIntegralNumber()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ProcessIdentity(
+                fieldOrUnknown(info, "host"),
+                fieldOrUnknown(info, "machine"),
+                info.path("boot").asString(""),
+                info.path("pid_namespace").asString(""),
+                info.path("pid").asLong(0),
+                info.path("started").asLong(0)));
+    }
+
+    private static String fieldOrUnknown(JsonNode info, String name) {
+        String text = info.path(name).asString("");
+        return text.isEmpty() ? UNKNOWN : text;
+    }
+
+    private static JsonNode parseOrEmpty(String text) {
+        try {
+            return MAPPER.readTree(text);
+        } catch (JacksonException e) {
+            // The protocol does not oblige a server to describe the lock.
+            return JsonNodeFactory.instance.objectNode();
+        }
     }
 }

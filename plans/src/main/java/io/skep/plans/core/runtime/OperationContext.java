@@ -47,40 +47,6 @@ public record OperationContext(
         rules = List.copyOf(rules);
     }
 
-    /** Creates a context that knows no secrets yet. */
-    public OperationContext(
-            Path directory,
-            Path dataDirectory,
-            ResourceTypes types,
-            List<OrderRule> rules,
-            StateStore store,
-            Hosts hosts,
-            CredentialStore credentials,
-            Function<String, Optional<String>> environment,
-            ValueResolver resolver,
-            EventListener listener,
-            Pace clock,
-            Supplier<String> lineageGenerator,
-            int parallelism,
-            Duration lockTimeout) {
-        this(
-                directory,
-                dataDirectory,
-                types,
-                rules,
-                store,
-                hosts,
-                credentials,
-                environment,
-                resolver,
-                listener,
-                clock,
-                lineageGenerator,
-                parallelism,
-                lockTimeout,
-                new Redactor());
-    }
-
     /** Returns a copy with another state store and data directory. */
     public OperationContext withStore(StateStore newStore, Path newDataDirectory) {
         return new OperationContext(

@@ -2,6 +2,7 @@ package io.skep.plans.hcl.data;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.lexer.SourceFragment;
+import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Expression;
@@ -25,7 +26,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Parses JSON (RFC 8259) into a syntax tree with source ranges. Reports at most one syntax error, but every invalid
- * template. Duplicate keys are kept, because HCL's JSON syntax allows them for blocks and only {@link ObjectToBody}
+ * template. Duplicate keys are kept, because HCL's JSON syntax allows them for blocks and only {@link DocumentReader}
  * knows which keys are blocks.
  */
 final class JsonReader {
@@ -118,7 +119,7 @@ final class JsonReader {
         boolean hasNoEscapes = end - start == value.length() + 2;
         SourceFragment fragment =
                 hasNoEscapes ? SourceFragment.of(source, start + 1, end - 1) : escapedFragment(value, start + 1);
-        return TemplateStrings.parse(fragment, range, diagnostics);
+        return HclSyntax.parseDataString(fragment, range, diagnostics);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.skep.plans.hcl.data;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Literal;
@@ -208,7 +209,7 @@ final class YamlTree extends YamlComposer<Expression> {
     }
 
     private Expression text(ScalarEvent scalar, SourceRange range) {
-        return TemplateStrings.parse(YamlPositions.fragment(scalar, range, source), range, diagnostics);
+        return HclSyntax.parseDataString(YamlPositions.fragment(scalar, range, source), range, diagnostics);
     }
 
     private static String tagOf(Expression expression, String explicitTag) {

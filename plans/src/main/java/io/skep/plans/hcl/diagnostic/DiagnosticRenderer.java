@@ -1,8 +1,8 @@
 package io.skep.plans.hcl.diagnostic;
 
 import io.skep.plans.hcl.diagnostic.DiagnosticStyle.Part;
-import io.skep.plans.text.GraphemeColumns;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceFile.GraphemeColumns;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,12 +7,7 @@ import java.util.Optional;
 /** Gives {@link DiagnosticRenderer} access to the source files that diagnostics refer to. */
 public interface Sources {
     /** An instance without files, with which diagnostics are rendered without source lines. */
-    Sources NONE = new Sources() {
-        @Override
-        public Optional<SourceFile> file(String name) {
-            return Optional.empty();
-        }
-    };
+    Sources NONE = _ -> Optional.empty();
 
     /** Returns the file with the given name, if it was read. */
     Optional<SourceFile> file(String name);

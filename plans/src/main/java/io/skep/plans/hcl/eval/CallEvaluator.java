@@ -18,8 +18,11 @@ import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -47,11 +50,14 @@ final class CallEvaluator {
     private final StrictEvaluation strict;
     private final Map<String, BiFunction<FunctionCall, Scope, Value>> specialForms;
 
+    /** Whether values are being recomputed from sources that were checked when they were created. */
+    private final boolean reevaluating;
+
     CallEvaluator(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
         this.evaluator = evaluator;
         this.strict = strict;
 
-        SensitiveCalls sensitiveCalls = new SensitiveCalls(evaluator, strict, reevaluating);
+        this.reevaluating = reevaluating;
         TemplateCalls templates = new TemplateCalls(evaluator, strict);
 
         this.specialForms = Map.of(
@@ -59,9 +65,9 @@ final class CallEvaluator {
                 "program", this::program,
                 "try", this::evaluateTry,
                 "can", this::evaluateCan,
-                "sensitive", sensitiveCalls::sensitive,
-                "nonsensitive", sensitiveCalls::nonsensitive,
-                "issensitive", sensitiveCalls::isSensitive,
+                "sensitive", this::sensitive,
+                "nonsensitive", this::nonsensitive,
+                "issensitive", this::isSensitive,
                 "templatefile", templates::templateFile,
                 "templatestring", templates::templateString);
     }
@@ -230,5 +236,76 @@ final class CallEvaluator {
                 StrictEvaluation.OperandDepth.DEEP,
                 _ -> Values.text(reader.apply(List.copyOf(args))));
         return strict.wrapSensitive(call, scope, result);
+    }
+
+    /**
+     * Every plan stores the text of the topology and its non-sensitive variables, so a value derived only from those
+     * cannot be kept secret, and {@code sensitive} rejects it.
+     */
+    private Value sensitive(FunctionCall call, Scope scope) {
+        Value value = evaluateSoleArgument(call, scope);
+        if (OpaqueValues.containsUnknown(value)) {
+            return strict.defer(call, scope, List.of(value));
+        }
+        if (value instanceof Secret) {
+            return value;
+        }
+        Expression argument = call.arguments().getFirst();
+        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (!reevaluating && !OpaqueValues.containsSecret(value) && isStoredInPlainText(argument, scope, visited)) {
+            throw new EvaluationFailure(List.of(Diagnostic.error(
+                            "Secret in the topology",
+                            "This value comes from the topology's files or from a variable that is not sensitive."
+                                    + " Plans store both in plain text, so the value would not stay secret.",
+                            call.nameRange())
+                    .withHint(
+                            "Pass it as a variable with sensitive = true, or read it with sensitive(file(\"...\")).")));
+        }
+        return strict.wrapSensitive(call, scope, value);
+    }
+
+    private Value nonsensitive(FunctionCall call, Scope scope) {
+        Value value = evaluateSoleArgument(call, scope);
+        if (OpaqueValues.containsUnknown(value)) {
+            return strict.defer(call, scope, List.of(value));
+        }
+        Value revealed = OpaqueValues.reveal(value);
+        evaluator.sensitiveValues().disclosed().add(revealed);
+        return revealed;
+    }
+
+    private Value isSensitive(FunctionCall call, Scope scope) {
+        Value value = evaluateSoleArgument(call, scope);
+        return OpaqueValues.isUnknown(value)
+                ? strict.defer(call, scope, List.of(value))
+                : new Bool(value instanceof Secret);
+    }
+
+    private Value evaluateSoleArgument(FunctionCall call, Scope scope) {
+        requireArgumentCount(call, 1);
+        return evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
+    }
+
+    /** Returns whether a plan stores all inputs of the expression in plain text. */
+    private static boolean isStoredInPlainText(Expression expression, Scope scope, Set<Expression> visited) {
+        if (!visited.add(expression)) {
+            return true;
+        }
+        ReferenceFinder finder = ReferenceFinder.scan(expression);
+        return finder.fileReadingCalls().isEmpty()
+                && finder.references().stream().allMatch(reference -> isStoredInPlainText(reference, scope, visited));
+    }
+
+    private static boolean isStoredInPlainText(
+            ReferenceFinder.Reference reference, Scope scope, Set<Expression> visited) {
+        return switch (scope.find(reference.root()).orElse(null)) {
+            case null -> true;
+            case Root.Plain(Value value) -> !OpaqueValues.containsSecret(value) && !OpaqueValues.containsUnknown(value);
+            case Root.Group group when reference.names().isEmpty() -> group.keptInClear();
+            case Root.Group group ->
+                group.definition(reference.names().getFirst())
+                        .map(definition -> isStoredInPlainText(definition.expression(), definition.scope(), visited))
+                        .orElse(group.keptInClear());
+        };
     }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the escape sequences in template text: <code>$${</code> and <code>%%{</code> in all templates, and backslash
- * escapes in quoted strings.
+ * escapes in quoted strings. Also quotes text so that the lexer reads it back unchanged.
  */
 public final class Escapes {
     private final SyntaxErrors reporter;
@@ -99,5 +99,29 @@ public final class Escapes {
             resolved.appendCodePoint((int) codePoint);
         }
         return digitsEnd - offset;
+    }
+
+    /** Returns the text as a quoted HCL string, escaping everything that would end the string or change its value. */
+    public static String quote(String text) {
+        StringBuilder out = new StringBuilder(text.length() + 2).append('"');
+        for (int index = 0; index < text.length(); index++) {
+            char c = text.charAt(index);
+            switch (c) {
+                case '"' -> out.append("\\\"");
+                case '\\' -> out.append("\\\\");
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
+                case '$', '%' -> out.append(c).append(text.startsWith("{", index + 1) ? String.valueOf(c) : "");
+                default -> {
+                    if (Character.isISOControl(c) || c == '\uFEFF') {
+                        out.append("\\u%04X".formatted((int) c));
+                    } else {
+                        out.append(c);
+                    }
+                }
+            }
+        }
+        return out.append('"').toString();
     }
 }

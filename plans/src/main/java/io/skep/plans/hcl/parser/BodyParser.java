@@ -1,11 +1,16 @@
 package io.skep.plans.hcl.parser;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.lexer.Identifiers;
 import io.skep.plans.hcl.lexer.SyntaxErrors;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
+import io.skep.plans.hcl.parser.ParseContext.ParseAbort;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,12 +22,10 @@ import java.util.Map;
  */
 final class BodyParser {
     private final ParseContext context;
-    private final AttributeParser attributeParser;
     private final BlockParser blockParser;
 
     BodyParser(ParseContext context) {
         this.context = context;
-        this.attributeParser = new AttributeParser(context);
         this.blockParser = new BlockParser(context);
     }
 
@@ -73,7 +76,7 @@ final class BodyParser {
     private void parseItem(BodyBuilder items) {
         Token next = context.tokens.peek();
         if (next.kind() == TokenKind.QUOTE_OPEN) {
-            items.add(attributeParser.parseWithQuotedName(), context.reporter);
+            items.add(parseWithQuotedName(), context.reporter);
         } else if (next.kind() != TokenKind.NAME) {
             throw context.fail(
                     "Attribute or block expected",
@@ -85,10 +88,10 @@ final class BodyParser {
                     if (context.tokens.peekThird().kind() == TokenKind.BRACE_OPEN) {
                         items.add(blockParser.parse());
                     } else {
-                        items.add(attributeParser.parse(), context.reporter);
+                        items.add(parseAttribute(), context.reporter);
                     }
                 }
-                default -> items.add(attributeParser.parse(), context.reporter);
+                default -> items.add(parseAttribute(), context.reporter);
             }
         }
     }
@@ -106,7 +109,7 @@ final class BodyParser {
                 context.tokens.read();
             }
             case NAME -> {
-                if (!singleLine || !attributeParser.isAtItemStart()) {
+                if (!singleLine || !isAtItemStart()) {
                     reportUnterminatedItem(start, next);
                 }
             }
@@ -115,8 +118,8 @@ final class BodyParser {
     }
 
     private void reportUnterminatedItem(int start, Token next) {
-        attributeParser.reportMissingLineBreak(context.tokens.get(start), next);
-        if (!attributeParser.isAtItemStart()) {
+        reportMissingLineBreak(context.tokens.get(start), next);
+        if (!isAtItemStart()) {
             throw new ParseAbort();
         }
     }
@@ -219,5 +222,105 @@ final class BodyParser {
             return 1;
         }
         return token.kind().isClosing() ? -1 : 0;
+    }
+
+    /** Parses {@code name = expression} and diagnoses common mistakes in it. */
+    private AttributeSyntax parseAttribute() {
+        Token name = context.tokens.read();
+        return parseValue(context.tokens.textOf(name), context.range(name));
+    }
+
+    /** Parses an attribute whose name is quoted, as in JSON. Reports an error, but still returns the attribute. */
+    private AttributeSyntax parseWithQuotedName() {
+        Expression name = context.templates.parseQuoted();
+        String text = name instanceof Literal.Text literal ? literal.value() : "";
+        Diagnostic diagnostic = Diagnostic.error(
+                "Quoted attribute name", "Attribute and block names must not be quoted.", name.range());
+        context.reporter.add(
+                Identifiers.isIdentifier(text) ? diagnostic.withHint("Did you mean " + text + "?") : diagnostic);
+        return parseValue(text, name.range());
+    }
+
+    private AttributeSyntax parseValue(String name, SourceRange nameRange) {
+        readEqualsSign(name);
+        Expression value = context.expressions.parseAndCheck(context.expressions::parse);
+        return new AttributeSyntax(name, nameRange, value, nameRange.to(value.range()));
+    }
+
+    private void readEqualsSign(String name) {
+        Token sign = context.tokens.peek();
+        if (sign.kind() == TokenKind.ASSIGN) {
+            context.tokens.read();
+        } else if (sign.kind() == TokenKind.COLON || context.tokens.isAt("==") || sign.kind() == TokenKind.ARROW) {
+            context.reporter.error(
+                    "Invalid equals sign",
+                    "An attribute is set with a single \"=\", not with \"" + context.tokens.textOf(sign) + "\".",
+                    context.range(sign));
+            context.tokens.read();
+        } else if (sign.kind() == TokenKind.DOT || (sign.kind() == TokenKind.BRACKET_OPEN && isIndex())) {
+            throw context.fail(Diagnostic.error(
+                    "Invalid attribute name",
+                    "Expected a single name. You cannot set parts of \"" + name
+                            + "\" individually. Set the whole value, or use a block.",
+                    context.range(sign)));
+        } else {
+            throw context.fail(missingEqualsSign(name, sign));
+        }
+    }
+
+    /**
+     * Returns whether the next bracket directly follows the name, as in {@code name["key"] = ...} but not in {@code
+     * name [1, 2]}.
+     */
+    private boolean isIndex() {
+        return context.tokens.lastRead().end() == context.tokens.peek().start();
+    }
+
+    private Diagnostic missingEqualsSign(String name, Token found) {
+        boolean atEndOfItem = found.kind() == TokenKind.NEWLINE
+                || found.kind() == TokenKind.END
+                || found.kind() == TokenKind.BRACE_CLOSE;
+        Diagnostic diagnostic = Diagnostic.error(
+                "Missing equals sign",
+                atEndOfItem
+                        ? "A name alone is not valid. Write \"" + name + " = value\" for an attribute, or \"" + name
+                                + " { ... }\" for a block."
+                        : "An attribute is written \"" + name + " = value\", but the name is followed by "
+                                + context.tokens.describe(found) + ".",
+                context.range(found));
+        return atEndOfItem ? diagnostic : diagnostic.withHint("Did you mean " + name + " = " + restOfLine(found) + "?");
+    }
+
+    /** Returns the rest of the line starting at a token, truncated for use in a message. */
+    private String restOfLine(Token from) {
+        String text = context.tokens.fullText();
+        int end = text.indexOf('\n', from.start());
+        String rest =
+                text.substring(from.start(), end < 0 ? text.length() : end).strip();
+        return rest.length() > 40 ? rest.substring(0, 40).strip() + "..." : rest;
+    }
+
+    /** Returns whether the next tokens start an attribute or block. */
+    private boolean isAtItemStart() {
+        return context.tokens.isAt(TokenKind.NAME)
+                && switch (context.tokens.peekSecond().kind()) {
+                    case ASSIGN, BRACE_OPEN, QUOTE_OPEN -> true;
+                    default -> false;
+                };
+    }
+
+    /** Reports unexpected text on the same line after a complete attribute or block. */
+    private void reportMissingLineBreak(Token first, Token next) {
+        Diagnostic diagnostic = Diagnostic.error(
+                "Missing line break",
+                "The definition of \"" + context.tokens.textOf(first)
+                        + "\" is complete here, but the line continues with " + context.tokens.describe(next)
+                        + ". Start each attribute or block on a new line, and put strings in quotes.",
+                context.range(next));
+        boolean adjacent = context.tokens.lastRead().end() == next.start();
+        context.reporter.add(
+                adjacent && !isAtItemStart()
+                        ? diagnostic.withHint("If this is a string, put it in quotes.")
+                        : diagnostic);
     }
 }

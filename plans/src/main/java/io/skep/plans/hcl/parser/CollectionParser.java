@@ -3,6 +3,7 @@ package io.skep.plans.hcl.parser;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
+import io.skep.plans.hcl.parser.ParseContext.ParseAbort;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;

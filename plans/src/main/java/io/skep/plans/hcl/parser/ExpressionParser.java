@@ -81,7 +81,7 @@ final class ExpressionParser {
         UnaryOperator operator =
                 context.tokens.isAt("-") ? UnaryOperator.NEGATE : context.tokens.isAt("!") ? UnaryOperator.NOT : null;
         if (operator == null) {
-            return context.traversals.parse();
+            return context.terms.parseTraversal();
         }
         context.enter();
         try {

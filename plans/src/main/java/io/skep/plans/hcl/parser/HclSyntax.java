@@ -7,10 +7,15 @@ import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.lexer.SyntaxErrors;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
+import io.skep.plans.hcl.parser.ParseContext.ParseAbort;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Template;
+import io.skep.plans.hcl.syntax.Expression.TemplateWrap;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,5 +93,25 @@ public final class HclSyntax {
         } catch (ParseAbort e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Parses a YAML or JSON string as a template: <code>"${var.x}"</code> is a reference, and <code>"$${"</code> is an
+     * escaped literal. An invalid template is reported and treated as literal text.
+     *
+     * @param range the range of the string, including its quotes
+     */
+    public static Expression parseDataString(SourceFragment fragment, SourceRange range, Diagnostics diagnostics) {
+        String value = fragment.text();
+        if (!value.contains("${") && !value.contains("%{")) {
+            return new Literal.Text(value, range);
+        }
+        Expression template = parseTemplate(fragment, diagnostics).orElseGet(() -> new Literal.Text(value, range));
+        return switch (template) {
+            case Template parts -> new Template(parts.parts(), range);
+            case TemplateWrap wrap -> new TemplateWrap(wrap.inner(), range);
+            case Literal.Text text -> new Literal.Text(text.value(), range);
+            default -> throw new IllegalStateException("Not a template expression: " + template);
+        };
     }
 }

@@ -24,7 +24,6 @@ final class ParseContext {
     final Escapes escapes;
     final ExpressionParser expressions;
     final TermParser terms;
-    final TraversalParser traversals;
     final CollectionParser collections;
     final ForParser forExpressions;
     final TemplateParser templates;
@@ -37,7 +36,6 @@ final class ParseContext {
         this.escapes = new Escapes(reporter);
         this.expressions = new ExpressionParser(this);
         this.terms = new TermParser(this);
-        this.traversals = new TraversalParser(this);
         this.collections = new CollectionParser(this);
         this.forExpressions = new ForParser(this);
         this.templates = new TemplateParser(this);
@@ -130,5 +128,14 @@ final class ParseContext {
     ParseAbort fail(Diagnostic diagnostic) {
         reporter.add(diagnostic);
         return new ParseAbort();
+    }
+
+    /** Aborts parsing of an invalid construct after its error has been reported. Caught where the parser can recover. */
+    static final class ParseAbort extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        ParseAbort() {
+            super("reported", null, false, false);
+        }
     }
 }

@@ -26,7 +26,7 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
     @Override
     public ValueDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
-        List<String> labels = LabelProperties.of(bean.get());
+        List<String> labels = BlockSerializerModifier.labelProperties(bean.get());
         return labels.isEmpty() ? deserializer : new LabeledBlockDeserializer(deserializer, labels);
     }
 
@@ -58,10 +58,12 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
                 ? 0
                 : subtypes.stream()
                         .map(subtype -> introspect(config, config.constructType(subtype.getType())))
-                        .mapToInt(description -> LabelProperties.of(description).size())
+                        .mapToInt(description -> BlockSerializerModifier.labelProperties(description)
+                                .size())
                         .max()
                         .orElse(0);
-        return Math.max(maxSubtypeLabels, LabelProperties.of(bean).size());
+        return Math.max(
+                maxSubtypeLabels, BlockSerializerModifier.labelProperties(bean).size());
     }
 
     private static BeanDescription introspect(DeserializationConfig config, JavaType type) {

@@ -1,12 +1,19 @@
 package io.skep.plans.text.jackson;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
@@ -20,16 +27,16 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
     @Override
     public List<BeanPropertyWriter> changeProperties(
             SerializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyWriter> properties) {
-        List<String> labels = LabelProperties.of(bean.get());
+        List<String> labels = labelProperties(bean.get());
         return properties.stream().map(property -> wrap(property, labels)).toList();
     }
 
     private static BeanPropertyWriter wrap(BeanPropertyWriter property, List<String> labels) {
         int labelIndex = labels.indexOf(property.getName());
         if (labelIndex >= 0) {
-            return new LabelWriter(property, labelIndex);
+            return new MarkingWriter(property, hcl -> hcl.markNextAsLabel(labelIndex));
         }
-        return isBlock(property) ? new BlockWriter(property) : property;
+        return isBlock(property) ? new MarkingWriter(property, HclGenerator::markNextAsBlock) : property;
     }
 
     private static boolean isBlock(BeanPropertyWriter property) {
@@ -39,22 +46,22 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
                 || element.getRawClass().isAnnotationPresent(HclBlock.class);
     }
 
-    /** Writes a property as a label. */
-    private static final class LabelWriter extends BeanPropertyWriter {
+    /** Writes a property as a label or a block. */
+    private static final class MarkingWriter extends BeanPropertyWriter {
         private static final long serialVersionUID = 1L;
 
-        private final int index;
+        private final transient Consumer<HclGenerator> mark;
 
-        LabelWriter(BeanPropertyWriter property, int index) {
+        MarkingWriter(BeanPropertyWriter property, Consumer<HclGenerator> mark) {
             super(property);
-            this.index = index;
+            this.mark = mark;
         }
 
         @Override
         public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
                 throws Exception {
             if (generator instanceof HclGenerator hcl) {
-                hcl.markNextAsLabel(index);
+                mark.accept(hcl);
             }
             super.serializeAsProperty(bean, generator, context);
             if (generator instanceof HclGenerator hcl) {
@@ -63,24 +70,26 @@ final class BlockSerializerModifier extends ValueSerializerModifier {
         }
     }
 
-    /** Writes a property as a block. */
-    private static final class BlockWriter extends BeanPropertyWriter {
-        private static final long serialVersionUID = 1L;
+    /** Returns the names of the label properties, in label order. */
+    static List<String> labelProperties(BeanDescription bean) {
+        return bean.findProperties().stream()
+                .filter(property -> findLabelAnnotation(property) != null)
+                .sorted(Comparator.comparingInt(property ->
+                        Objects.requireNonNull(findLabelAnnotation(property)).value()))
+                .map(BeanPropertyDefinition::getName)
+                .toList();
+    }
 
-        BlockWriter(BeanPropertyWriter property) {
-            super(property);
-        }
-
-        @Override
-        public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
-                throws Exception {
-            if (generator instanceof HclGenerator hcl) {
-                hcl.markNextAsBlock();
-            }
-            super.serializeAsProperty(bean, generator, context);
-            if (generator instanceof HclGenerator hcl) {
-                hcl.clearPropertyFlags();
-            }
-        }
+    private static @Nullable HclLabel findLabelAnnotation(BeanPropertyDefinition property) {
+        return Stream.<@Nullable AnnotatedMember>of(
+                        property.getConstructorParameter(),
+                        property.getField(),
+                        property.getGetter(),
+                        property.getSetter())
+                .filter(Objects::nonNull)
+                .map(member -> member.getAnnotation(HclLabel.class))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 }

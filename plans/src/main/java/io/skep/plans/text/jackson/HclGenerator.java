@@ -2,11 +2,12 @@ package io.skep.plans.text.jackson;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.format.HclFormatter;
-import io.skep.plans.hcl.lexer.HclQuoting;
+import io.skep.plans.hcl.lexer.Escapes;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.jackson.PendingNode.PendingList;
-import io.skep.plans.text.jackson.PendingNode.PendingObject;
-import io.skep.plans.text.jackson.PendingNode.Scalar;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.PendingList;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.PendingObject;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.Scalar;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -195,7 +196,7 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeString(@Nullable String text) {
-        return text == null ? writeNull() : writeScalar(HclQuoting.quote(text));
+        return text == null ? writeNull() : writeScalar(Escapes.quote(text));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.skep.plans.text.jackson;
 
-import io.skep.plans.hcl.lexer.HclQuoting;
-import io.skep.plans.text.jackson.PendingNode.PendingList;
-import io.skep.plans.text.jackson.PendingNode.PendingObject;
-import io.skep.plans.text.jackson.PendingNode.Scalar;
+import io.skep.plans.hcl.lexer.Escapes;
+import io.skep.plans.hcl.lexer.Identifiers;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.PendingList;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.PendingObject;
+import io.skep.plans.text.jackson.HclPrinter.PendingNode.Scalar;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Prints a tree of {@link PendingNode}s as unformatted HCL. */
 final class HclPrinter {
@@ -33,7 +36,7 @@ final class HclPrinter {
         boolean first = true;
         for (Map.Entry<String, PendingNode> entry : body.entries().entrySet()) {
             String name = entry.getKey();
-            if (!HclQuoting.isIdentifier(name)) {
+            if (!Identifiers.isIdentifier(name)) {
                 throw new UnrepresentableException("\"" + name + "\" is not a valid attribute or block name.");
             }
             if (body.blocks().contains(name) || isLabeled(entry.getValue())) {
@@ -82,7 +85,7 @@ final class HclPrinter {
                 String separator = "";
                 for (Map.Entry<String, PendingNode> entry : object.entries().entrySet()) {
                     out.append(separator);
-                    printBlocks(type, entry.getValue(), append(labels, HclQuoting.quote(entry.getKey())));
+                    printBlocks(type, entry.getValue(), append(labels, Escapes.quote(entry.getKey())));
                     separator = "\n";
                 }
             }
@@ -115,7 +118,7 @@ final class HclPrinter {
     private static String quoteLabel(PendingNode node) {
         return switch (node) {
             case Scalar(String text) when text.startsWith("\"") -> text;
-            case Scalar(String text) when !text.equals("null") -> HclQuoting.quote(text);
+            case Scalar(String text) when !text.equals("null") -> Escapes.quote(text);
             case Scalar _, PendingList _, PendingObject _ ->
                 throw new UnrepresentableException("A block label must be a non-null string.");
         };
@@ -153,11 +156,37 @@ final class HclPrinter {
         }
         out.append("{\n");
         object.entries().forEach((name, node) -> {
-            boolean isBareKey = HclQuoting.isIdentifier(name) && !name.equals("for");
-            out.append(isBareKey ? name : HclQuoting.quote(name)).append(" = ");
+            boolean isBareKey = Identifiers.isIdentifier(name) && !name.equals("for");
+            out.append(isBareKey ? name : Escapes.quote(name)).append(" = ");
             printValue(node);
             out.append('\n');
         });
         out.append('}');
+    }
+
+    /** A value that {@link HclGenerator} has buffered but not yet printed. */
+    sealed interface PendingNode {
+        /** A scalar or raw value, already in HCL syntax. */
+        record Scalar(String text) implements PendingNode {}
+
+        /** A list. */
+        record PendingList(List<PendingNode> items) implements PendingNode {
+            PendingList() {
+                this(new ArrayList<>());
+            }
+        }
+
+        /**
+         * An object.
+         *
+         * @param labels the properties marked as labels, by label index
+         * @param blocks the names of the properties to write as blocks
+         */
+        record PendingObject(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks)
+                implements PendingNode {
+            PendingObject() {
+                this(new LinkedHashMap<>(), new TreeMap<>(), new ArrayList<>());
+            }
+        }
     }
 }

@@ -46,7 +46,7 @@ class ServerLockTest {
 
     private static void lockAs(StateServer server, ProcessIdentity process) {
         server.holdLock(new String(
-                LockInfo.toBytes(new ServerLock("stale-id", "write", "ann", "", Optional.of(process))),
+                HttpLock.toLockInfo(new ServerLock("stale-id", "write", "ann", "", Optional.of(process))),
                 StandardCharsets.UTF_8));
     }
 

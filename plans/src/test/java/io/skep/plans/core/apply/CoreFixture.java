@@ -15,6 +15,7 @@ import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
@@ -77,7 +78,8 @@ public final class CoreFixture {
                 new FakePace(),
                 () -> "00000000-0000-4000-8000-000000000001",
                 parallelism,
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
     }
 
     public PlanResult tryPlan(Topology topology, PlanOptions options) {

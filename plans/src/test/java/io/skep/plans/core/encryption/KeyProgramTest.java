@@ -3,6 +3,7 @@ package io.skep.plans.core.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.encryption.Passphrase.Argon2;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.CoreFixture;
 import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.remote.Connection;
@@ -80,6 +81,7 @@ class HostAccessTest {
                 base.clock(),
                 base.lineageGenerator(),
                 1,
-                Duration.ZERO);
+                Duration.ZERO,
+                new Redactor());
     }
 }

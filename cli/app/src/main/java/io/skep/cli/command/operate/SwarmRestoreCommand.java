@@ -87,7 +87,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                 return ExitCode.REFUSED;
             }
             if (!destination.unpacked()) {
-                runner.fileUploader(refreshResult)
+                runner.hostAccess(refreshResult)
                         .upload(
                                 destination.host(),
                                 backup.archive(),

@@ -8,7 +8,7 @@ import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.RecoverOperation;
-import io.skep.plans.core.apply.RecoveryResult;
+import io.skep.plans.core.apply.RecoverOperation.RecoveryResult;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;

@@ -35,8 +35,8 @@ public final class MachineMountCommand implements MachineCommand {
         PathArgument remote = PathArgument.parse(invocation, source);
         String mountPoint = args.size() > 1 ? args.getLast() : remote.path();
         int exitCode = invocation.arguments().bool("unmount")
-                ? InteractiveProcess.run(List.of("fusermount", "-u", mountPoint), "unmount option")
-                : InteractiveProcess.run(sshfsCommand(remote, mountPoint), "mount feature");
+                ? SshArguments.runInteractively(List.of("fusermount", "-u", mountPoint), "unmount option")
+                : SshArguments.runInteractively(sshfsCommand(remote, mountPoint), "mount feature");
         if (exitCode != 0) {
             throw MachineError.failed("exit status " + exitCode);
         }

@@ -5,7 +5,6 @@ import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
 import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
-import io.skep.cli.machine.invocation.YesNoPrompt;
 import java.util.List;
 
 /**
@@ -31,7 +30,7 @@ public final class MachineRegenerateCertsCommand implements MachineCommand {
     @Override
     public void run(MachineInvocation invocation) throws InterruptedException {
         if (!invocation.arguments().bool("force")
-                && !YesNoPrompt.confirm(invocation, "Regenerate TLS machine certs?  Warning: this is irreversible.")) {
+                && !invocation.confirm("Regenerate TLS machine certs?  Warning: this is irreversible.")) {
             return;
         }
         invocation.out().println("Regenerating TLS certificates");

@@ -4,7 +4,6 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.invocation.MachineCommand;
 import io.skep.cli.machine.invocation.MachineInvocation;
-import io.skep.cli.machine.invocation.YesNoPrompt;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
@@ -42,7 +41,7 @@ public final class MachineRmCommand implements MachineCommand {
         invocation.out().println("About to remove " + String.join(", ", names));
         invocation.out().flush();
         invocation.err().println("WARNING: This action will delete both local reference and remote instance.");
-        if (!force && !invocation.arguments().bool("y") && !YesNoPrompt.confirm(invocation, "Are you sure?")) {
+        if (!force && !invocation.arguments().bool("y") && !invocation.confirm("Are you sure?")) {
             return;
         }
         List<String> errors = new ArrayList<>();

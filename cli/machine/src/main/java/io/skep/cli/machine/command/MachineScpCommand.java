@@ -42,8 +42,8 @@ public final class MachineScpCommand implements MachineCommand {
         PathArgument from = PathArgument.parse(invocation, args.getFirst());
         PathArgument to = PathArgument.parse(invocation, args.getLast());
         int exitCode = invocation.arguments().bool("delta")
-                ? InteractiveProcess.run(rsyncCommand(invocation, from, to), "--delta option")
-                : InteractiveProcess.run(scpCommand(invocation, from, to), "scp feature");
+                ? SshArguments.runInteractively(rsyncCommand(invocation, from, to), "--delta option")
+                : SshArguments.runInteractively(scpCommand(invocation, from, to), "scp feature");
         if (exitCode != 0) {
             throw MachineError.failed("exit status " + exitCode);
         }

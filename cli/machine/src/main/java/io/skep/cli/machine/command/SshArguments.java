@@ -1,11 +1,13 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.host.MachineAccess;
 import io.skep.cli.machine.host.MachineHostKey;
 import io.skep.cli.machine.host.MachineReader;
 import io.skep.cli.machine.host.TopologyMachines;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,5 +75,19 @@ record SshArguments(List<String> connectionOptions, Optional<Path> knownHosts, S
     String destination(String userOverride) {
         String effectiveUser = userOverride.isEmpty() ? user : userOverride;
         return effectiveUser.isEmpty() ? host : effectiveUser + "@" + host;
+    }
+
+    /**
+     * Lets ssh or a program like it take over the terminal, and returns its exit code. Fails if it is not installed.
+     *
+     * @param feature the feature that needs the program, for the error message
+     */
+    static int runInteractively(List<String> command, String feature) throws InterruptedException {
+        try {
+            return new ProcessBuilder(command).inheritIO().start().waitFor();
+        } catch (IOException e) {
+            throw MachineError.failed(
+                    "You must have a copy of the " + command.getFirst() + " binary locally to use the " + feature);
+        }
     }
 }

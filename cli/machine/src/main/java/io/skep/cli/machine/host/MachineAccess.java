@@ -1,5 +1,9 @@
 package io.skep.cli.machine.host;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+
 /**
  * The connection details of a machine.
  *
@@ -14,6 +18,7 @@ public record MachineAccess(String address, int port, String user, String key, i
     public static final int DEFAULT_ENGINE_PORT = 2376;
 
     private static final int DEFAULT_SSH_PORT = 22;
+    private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
 
     /** Returns the URL that the engine listens on. */
     String engineUrl() {
@@ -23,5 +28,15 @@ public record MachineAccess(String address, int port, String user, String key, i
     /** Returns the name under which OpenSSH lists this machine in {@code known_hosts}. */
     String knownHostsName() {
         return port == DEFAULT_SSH_PORT ? address : "[" + address + "]:" + port;
+    }
+
+    /** Returns whether a TCP port accepts a connection within three seconds. */
+    public static boolean isPortOpen(String address, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

@@ -6,10 +6,13 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.PowerControl.Power;
+import io.skep.drivers.Site;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import java.net.URI;
@@ -165,7 +168,7 @@ public final class MachineLifecycle {
         new MachineHostKey(context, machine).updateAddress(client.access(machine));
         URI engineUrl = URI.create(client.url(machine));
         await(
-                () -> TcpPortCheck.isOpen(engineUrl.getHost(), engineUrl.getPort()),
+                () -> MachineAccess.isPortOpen(engineUrl.getHost(), engineUrl.getPort()),
                 "is running, but no Docker Engine is listening at " + engineUrl + " " + TimeLimits.within(BOOT_TIMEOUT)
                         + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
     }
@@ -193,5 +196,14 @@ public final class MachineLifecycle {
                 .await(condition::getAsBoolean)) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" " + timeoutMessage);
         }
+    }
+
+    /**
+     * An optional capability of a {@link io.skep.drivers.Driver}: restarting a host without powering it off. This is
+     * preferred because powering a host off can change its address.
+     */
+    interface Restartable {
+        /** Restarts the host, or starts it if it is stopped, and returns once it is running. */
+        void restart(Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
 }

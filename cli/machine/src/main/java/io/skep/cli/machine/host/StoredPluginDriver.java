@@ -2,6 +2,7 @@ package io.skep.cli.machine.host;
 
 import static io.skep.cli.machine.host.DriverMapping.DRIVER_BLOCK;
 
+import io.skep.cli.machine.host.MachineLifecycle.Restartable;
 import io.skep.cli.machine.store.GoJson;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;

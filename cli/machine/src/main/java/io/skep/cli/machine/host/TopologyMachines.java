@@ -115,7 +115,7 @@ public final class TopologyMachines implements MachineReader {
     @Override
     public MachineState state(MachineConfig machine) {
         return machine.bool(DRIVER_BLOCK, "Jump")
-                        || TcpPortCheck.isOpen(address(machine), machine.number(DRIVER_BLOCK, "SSHPort"))
+                        || MachineAccess.isPortOpen(address(machine), machine.number(DRIVER_BLOCK, "SSHPort"))
                 ? MachineState.RUNNING
                 : MachineState.STOPPED;
     }

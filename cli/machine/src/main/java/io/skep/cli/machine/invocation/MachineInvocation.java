@@ -8,8 +8,15 @@ import io.skep.cli.machine.host.MachineContext;
 import io.skep.cli.machine.host.SkepRunner;
 import io.skep.cli.machine.host.TopologyMachines;
 import io.skep.cli.machine.store.MachineConfig;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -98,5 +105,21 @@ public record MachineInvocation(
     /** Prints the command's help. */
     public void printHelp() {
         new MachineHelp(out(), program).printCommandHelp(command, command.flags());
+    }
+
+    /** Asks the question and returns whether the answer starts with y. No answer counts as no. */
+    public boolean confirm(String question) {
+        out().print(question + " (y/n): ");
+        out().flush();
+        try {
+            String answer =
+                    new BufferedReader(new InputStreamReader(commandContext.in(), StandardCharsets.UTF_8)).readLine();
+            return Objects.requireNonNullElse(answer, "")
+                    .strip()
+                    .toLowerCase(Locale.ROOT)
+                    .startsWith("y");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the answer", e);
+        }
     }
 }

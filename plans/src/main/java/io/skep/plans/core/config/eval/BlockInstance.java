@@ -3,7 +3,7 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
-import io.skep.plans.schema.DecodedBody;
+import io.skep.plans.schema.SchemaDecoder.DecodedBody;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;

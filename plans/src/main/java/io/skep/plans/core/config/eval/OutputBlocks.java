@@ -1,7 +1,6 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.scope.AllowedNames;
-import io.skep.plans.core.config.scope.ConstantFlag;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
@@ -67,7 +66,7 @@ final class OutputBlocks {
                     "Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
-        boolean sensitive = new ConstantFlag("sensitive", false).read(block, evaluation);
+        boolean sensitive = evaluation.constantFlag(block, "sensitive", false);
         Expression expression = attribute.get().expression();
         Optional<Value> value = evaluation.evaluate(sensitive ? markSensitive(expression) : expression, scope);
         if (location.isRoot() && value.isPresent() && !sensitive && OpaqueValues.containsSecret(value.get())) {

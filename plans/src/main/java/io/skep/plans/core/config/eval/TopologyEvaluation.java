@@ -4,9 +4,8 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.blocks.Declarations;
-import io.skep.plans.core.config.blocks.ExpiryReader;
+import io.skep.plans.core.config.blocks.SkepBlockReader;
 import io.skep.plans.core.config.blocks.StateBlockReader;
-import io.skep.plans.core.config.blocks.TopologyNameReader;
 import io.skep.plans.core.config.files.ReferencedFiles;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
@@ -72,12 +71,12 @@ public final class TopologyEvaluation {
     public Optional<Topology> evaluate(List<SourceFile> sources) {
         ResourceAssembly assembly = new ResourceAssembly(evaluation, files);
         root.assemble(assembly);
-        String name = new TopologyNameReader(declarations.skepBlocks(), evaluation).resolve(directory, workspace);
+        SkepBlockReader skepBlock = new SkepBlockReader(declarations.skepBlocks(), evaluation);
+        String name = skepBlock.name(directory, workspace);
         new StateBlockReader(evaluation, Scope.of(Map.of("var", root.variables().root())))
                 .read(declarations.skepBlocks(), name, workspace);
         SortedMap<Address, Resource> resources = new TreeMap<>(assembly.resources());
-        ExpiryReader.read(declarations.skepBlocks(), evaluation, root.scope())
-                .ifPresent(expiry -> resources.put(expiry.address(), expiry));
+        skepBlock.expiry(root.scope()).ifPresent(expiry -> resources.put(expiry.address(), expiry));
         Directives directives = assembly.directives();
         if (diagnostics.hasErrors()) {
             return Optional.empty();

@@ -1,7 +1,6 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.scope.AllowedNames;
-import io.skep.plans.core.config.scope.ConstantFlag;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
@@ -333,7 +332,7 @@ public final class Variables {
     }
 
     private boolean readFlag(Block block, String name, boolean defaultValue) {
-        return new ConstantFlag(name, defaultValue).read(block, evaluation);
+        return evaluation.constantFlag(block, name, defaultValue);
     }
 
     private static EvaluationFailure failure(String summary, String detail, SourceRange range) {

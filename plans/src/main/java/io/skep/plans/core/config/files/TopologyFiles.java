@@ -83,7 +83,7 @@ public final class TopologyFiles {
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
     List<Path> variableFiles(Path directory) {
-        return DirectoryFiles.variableFiles(list(directory));
+        return selectVariableFiles(list(directory));
     }
 
     /** Reads a file. Reports an error and returns empty if it cannot be read. */
@@ -140,7 +140,7 @@ public final class TopologyFiles {
     private List<Path> list(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile)
-                    .filter(file -> !DirectoryFiles.isMetadata(file))
+                    .filter(file -> !isMetadata(file))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -152,5 +152,26 @@ public final class TopologyFiles {
 
     private static String name(Path file) {
         return Optional.ofNullable(file.getFileName()).map(Path::toString).orElse("");
+    }
+
+    /** Selects the variable files that are loaded automatically, from lowest to highest precedence. */
+    public static List<Path> selectVariableFiles(List<Path> files) {
+        return Stream.of("skep\\.skepvars(\\.json)?", ".*\\.auto\\.skepvars(\\.json)?")
+                .flatMap(pattern -> files.stream()
+                        .filter(file -> !isMetadata(file) && fileName(file).matches(pattern))
+                        .sorted())
+                .toList();
+    }
+
+    /**
+     * Returns whether a file is a macOS resource fork or an editor's lock file. Their names end like the name of the
+     * original file, so they would otherwise be loaded.
+     */
+    public static boolean isMetadata(Path file) {
+        return fileName(file).startsWith("._") || fileName(file).startsWith(".#");
+    }
+
+    private static String fileName(Path file) {
+        return String.valueOf(file.getFileName());
     }
 }

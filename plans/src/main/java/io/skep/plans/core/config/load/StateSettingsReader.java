@@ -4,8 +4,8 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.blocks.SkepBlockReader;
 import io.skep.plans.core.config.blocks.StateBlockReader;
-import io.skep.plans.core.config.blocks.TopologyNameReader;
 import io.skep.plans.core.config.eval.Variables;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.files.TopologyShapes;
@@ -104,10 +104,10 @@ public final class StateSettingsReader {
         Diagnostics diagnostics = new Diagnostics();
         EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
-        StateSettings.BareName name = new TopologyNameReader(
+        StateSettings.BareName name = new SkepBlockReader(
                         declarations.skepBlocks(),
                         new EvaluationState(new Evaluator(Functions.in(directory)), ignoredDiagnostics))
-                .resolve(directory);
+                .name(directory);
         StateSettings stateSettings = new StateBlockReader(evaluation, Scope.of(Map.of("var", variables.root())))
                 .read(declarations.skepBlocks(), name.text(), workspace())
                 .withName(name);
@@ -124,7 +124,7 @@ public final class StateSettingsReader {
     }
 
     private StateSettings defaultSettings(Path directory) {
-        String name = TopologyNameReader.fromDirectory(directory);
+        String name = SkepBlockReader.nameOfDirectory(directory);
         return StateSettings.defaults(name, workspace()).withName(new StateSettings.BareName(name, false));
     }
 

@@ -5,9 +5,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.eval.SensitiveValues;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,5 +112,26 @@ public final class EvaluationState {
     public long addInstances(long count) {
         instances += count;
         return instances;
+    }
+
+    /**
+     * Reads a boolean attribute that may not contain references, such as {@code sensitive}. Reports any other value.
+     *
+     * @param defaultValue the value to use if the attribute is absent or invalid
+     */
+    public boolean constantFlag(Block block, String name, boolean defaultValue) {
+        Optional<AttributeSyntax> attribute = block.body().attribute(name);
+        if (attribute.isEmpty()) {
+            return defaultValue;
+        }
+        Optional<Value> value = evaluate(attribute.get().expression(), Scope.EMPTY);
+        Optional<Boolean> flag = value.flatMap(Conversions::toBool).map(Value.Bool::truth);
+        if (value.isPresent() && flag.isEmpty()) {
+            report(Diagnostic.error(
+                    "Invalid attribute",
+                    "\"" + name + "\" must be true or false.",
+                    attribute.get().expression().range()));
+        }
+        return flag.orElse(defaultValue);
     }
 }

@@ -1,18 +1,25 @@
 package io.skep.plans.text.eval.function;
 
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
+
 import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.ValuePrinter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +33,17 @@ final class FormatString {
     private static final Pattern HAS_PRECISION = Pattern.compile("%[-+ 0#]*\\d*\\.");
     private static final int MAX_WIDTH = 10_000;
     private static final int DEFAULT_EXPONENT_THRESHOLD = 6;
+    /** The functions {@code format} and {@code formatlist}. */
+    static final List<Function> FUNCTIONS = List.of(
+            Function.named("format")
+                    .param(TEXT, "format")
+                    .varargs(NULLABLE, "args")
+                    .implementedBy(args -> new Text(
+                            FormatString.format(args.text(0), args.values().subList(1, args.count())))),
+            Function.named("formatlist")
+                    .param(TEXT, "format")
+                    .varargs(NULLABLE, "args")
+                    .implementedBy(FormatString::formatList));
 
     private final List<Value> values;
     private int nextIndex;
@@ -228,5 +246,36 @@ final class FormatString {
                     0, "A width, precision or index in the format string is greater than " + MAX_WIDTH + ".");
         }
         return number;
+    }
+
+    /**
+     * Formats once per element of the list arguments, which must have the same length. Other arguments are repeated.
+     */
+    private static Value formatList(FunctionArguments args) {
+        List<Value> values = args.values().subList(1, args.count());
+        List<Optional<List<Value>>> lists =
+                values.stream().map(Conversions::toList).toList();
+        List<Integer> sizes = lists.stream()
+                .flatMap(Optional::stream)
+                .map(List::size)
+                .distinct()
+                .toList();
+        if (sizes.size() > 1) {
+            throw args.callFailure("all lists must have the same length, but their lengths are " + sizes + ".");
+        }
+        int rowCount = sizes.isEmpty() ? 1 : sizes.getFirst();
+        List<Value> texts = new ArrayList<>();
+        long length = 0;
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            List<Value> row = new ArrayList<>();
+            for (int index = 0; index < values.size(); index++) {
+                row.add(lists.get(index).isPresent() ? lists.get(index).get().get(rowIndex) : values.get(index));
+            }
+            String text = FormatString.format(args.text(0), row);
+            length += text.length();
+            ValueLimits.checkStringLength(length);
+            texts.add(new Text(text));
+        }
+        return new Items(texts);
     }
 }

@@ -50,7 +50,7 @@ public final class Functions {
                         NumberFunctions.ALL,
                         StringFunctions.ALL,
                         RegexFunctions.ALL,
-                        FormatFunctions.ALL,
+                        FormatString.FUNCTIONS,
                         ListFunctions.ALL,
                         ChoiceFunctions.ALL,
                         MapFunctions.ALL,
@@ -60,7 +60,6 @@ public final class Functions {
                         HashFunctions.ALL,
                         NetworkFunctions.ALL,
                         new TimeFunctions(clock).all(),
-                        new PathFunctions(baseDirectory).all(),
                         new FileFunctions(baseDirectory).all()),
                 Outside.NONE);
     }
@@ -79,7 +78,8 @@ public final class Functions {
 
     /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */
     public static boolean readsOutside(String name) {
-        return FileFunctions.readsExternalState(name);
+        return name.startsWith("file")
+                || List.of("plantimestamp", "pathexpand", "abspath").contains(name);
     }
 
     public Collection<String> names() {

@@ -5,7 +5,6 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.skep.plans.hcl.codec.RegexReplacement;
 import io.skep.plans.hcl.codec.RegexSize;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Value;
@@ -15,6 +14,7 @@ import io.skep.plans.text.value.Value.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +42,8 @@ final class RegexFunctions {
                     .param(TEXT, "pattern")
                     .param(TEXT, "string")
                     .implementedBy(RegexFunctions::findAll));
+    private static final java.util.regex.Pattern GROUP_REFERENCE =
+            java.util.regex.Pattern.compile("\\$(?:(\\$)|([A-Za-z0-9_]+)|\\{([A-Za-z0-9_]+)})");
 
     private RegexFunctions() {}
 
@@ -57,14 +59,14 @@ final class RegexFunctions {
     }
 
     private static String replace(String text, Pattern pattern, String replacement) {
-        RegexReplacement template = new RegexReplacement(replacement, pattern);
+
         StringBuilder result = new StringBuilder();
         Matcher matcher = pattern.matcher(text);
         int position = 0;
         int lastEnd = -1;
         while (matcher.find()) {
             if (isDistinctMatch(matcher, lastEnd)) {
-                template.append(matcher, result.append(text, position, matcher.start()));
+                appendReplacement(replacement, pattern, matcher, result.append(text, position, matcher.start()));
                 ValueLimits.checkStringLength(result.length());
                 position = matcher.end();
             }
@@ -143,5 +145,32 @@ final class RegexFunctions {
 
     private static Value textOrNull(@Nullable String group) {
         return group == null ? Value.NOTHING : new Text(group);
+    }
+
+    /**
+     * Expands the replacement template for a match. {@code $1}, {@code $name} and {@code ${name}} refer to
+     * groups, {@code $$} is a dollar sign, and everything else is literal. A name extends over all following letters,
+     * digits and underscores. A group that does not exist expands to the empty string.
+     */
+    private static void appendReplacement(String template, Pattern pattern, Matcher match, StringBuilder output) {
+        int position = 0;
+        for (MatchResult reference : GROUP_REFERENCE.matcher(template).results().toList()) {
+            output.append(template, position, reference.start());
+            position = reference.end();
+            if (reference.group(1) != null) {
+                output.append('$');
+            } else {
+                output.append(groupText(
+                        pattern, match, reference.group(2) != null ? reference.group(2) : reference.group(3)));
+            }
+        }
+        output.append(template, position, template.length());
+    }
+
+    private static String groupText(Pattern pattern, Matcher match, String name) {
+        boolean isNumber = name.length() < 6 && name.chars().allMatch(c -> c >= '0' && c <= '9');
+        int index = isNumber ? Integer.parseInt(name) : pattern.namedGroups().getOrDefault(name, -1);
+        String text = index >= 0 && index <= pattern.groupCount() ? match.group(index) : null;
+        return text == null ? "" : text;
     }
 }

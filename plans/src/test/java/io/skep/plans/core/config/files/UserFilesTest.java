@@ -43,7 +43,7 @@ class UserFilesTest {
         List<Path> files = Stream.of("._a.auto.skepvars", "a.auto.skepvars.json", "b.skepvars", "skep.skepvars")
                 .map(Path::of)
                 .toList();
-        assertThat(DirectoryFiles.variableFiles(files)).containsExactly(files.get(3), files.get(1));
+        assertThat(TopologyFiles.selectVariableFiles(files)).containsExactly(files.get(3), files.get(1));
     }
 
     @Test
