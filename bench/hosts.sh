@@ -17,7 +17,7 @@ made=
 # Takes the hosts down; where that fails, the folder stays, since it knows them.
 destroy_hosts() {
     [ -z "$made" ] || "$home/skep" -chdir="$made" destroy -auto-approve >"$work/output" 2>&1 ||
-        { tail -n 20 "$work/output" >&2; trap - EXIT; stop "hosts are left; please type: $home/skep -chdir=$made destroy"; }
+        { tail -n 20 "$work/output" >&2; trap - EXIT; stop "some hosts were not destroyed; run: $home/skep -chdir=$made destroy"; }
     made=
 }
 trap 'destroy_hosts; rm -rf "$work"' EXIT
@@ -34,7 +34,7 @@ row() {
     busy_before=$(busy)
     begun=${EPOCHREALTIME/[.,]/}
     "$home/skep" -chdir="$made" apply -auto-approve >"$work/output" 2>&1 ||
-        { tail -n 20 "$work/output" >&2; stop "$1 hosts could not be made; what skep said is above"; }
+        { tail -n 20 "$work/output" >&2; stop "$1 hosts could not be created; see the output above"; }
     ended=${EPOCHREALTIME/[.,]/}
     busy_after=$(busy)
     awk -v hosts="$1" -v took="$(((ended - begun) / 1000))" -v worked="$busy_before $busy_after" -v cores="$(nproc)" 'BEGIN {

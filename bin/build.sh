@@ -18,7 +18,7 @@ find_jdk
 find_maven
 touch "$builds/begun"
 say "building (the first time Maven also fetches its libraries)"
-build_jars -Dquick -Dmaven.test.skip=true >&2 || stop "the build failed; what it said is above"
+build_jars -Dquick -Dmaven.test.skip=true >&2 || stop "the build failed; see the output above"
 
 build=$(date +%s)
 "$home/bin/stage.sh" target/quick "$builds/$build" link

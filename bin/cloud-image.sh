@@ -15,12 +15,12 @@ if [ -e "$image" ]; then
 fi
 
 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
-[ "$(id -u)" = 0 ] || { echo "cloud-image.sh: only root can unpack a system with its owners; type: sudo $0 $*" >&2; exit 1; }
+[ "$(id -u)" = 0 ] || { echo "cloud-image.sh: unpacking a system with its file owners needs root; run: sudo $0 $*" >&2; exit 1; }
 for need in mmdebstrap mke2fs qemu-img "$keyring"; do
   command -v "$need" > /dev/null || [ -r "$need" ] || {
-    echo "cloud-image.sh: $need is missing; type: apt-get install mmdebstrap debian-archive-keyring e2fsprogs qemu-utils" >&2; exit 1; }
+    echo "cloud-image.sh: $need is missing; run: apt-get install mmdebstrap debian-archive-keyring e2fsprogs qemu-utils" >&2; exit 1; }
 done
-echo "Making the disk image $image; this takes about two minutes" >&2
+echo "Building the disk image $image; this takes about two minutes" >&2
 mkdir -p "$folder"
 work=$(mktemp -d "$folder/making.XXXXXX")
 # An interrupted mmdebstrap leaves this machine's /dev/shm mounted in there.

@@ -14,7 +14,7 @@ image=skep-host:$kind-$(sha256sum < "$recipe" | cut -c1-12)
 if [ -z "$only_name" ] && [ -z "$(docker image ls --quiet "$image")" ]; then
   from=image
   if [ "$(id -u)" = 0 ] && command -v mmdebstrap > /dev/null; then from=packages; fi
-  echo "Making the host image $image; this takes about a minute" >&2
+  echo "Building the host image $image; this takes about a minute" >&2
   bash "$recipe" "$image" "$suite" "$from" "$kernel" >&2
 fi
 echo "$image"

@@ -5,7 +5,7 @@
 set -euo pipefail
 port=${1:?usage: bin/moto.sh PORT}
 program=$(command -v "${SKEP_MOTO:-moto_server}") || {
-    echo "This needs moto_server. Please type: apt-get install -y python3-moto python3-flask-cors" \
+    echo "This needs moto_server. Run: apt-get install -y python3-moto python3-flask-cors" \
         "  (or, where there is no such package: pip install 'moto[server]')" >&2
     exit 1
 }

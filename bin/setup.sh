@@ -15,17 +15,17 @@ install_packages() {
     purpose=$1
     shift
     if ! command -v apt-get >/dev/null 2>&1; then
-        stop "$purpose is missing. This system has no apt-get: please install what here corresponds to Debian's package(s): $*"
+        stop "$purpose is missing. This system has no apt-get. Install its equivalent of these Debian packages: $*"
     fi
     if [ "$(id -u)" -ne 0 ]; then
-        stop "$purpose is missing. Please type: sudo apt-get install -y $*"
+        stop "$purpose is missing. Run: sudo apt-get install -y $*"
     fi
     say "installing $* with apt-get ($purpose)"
     install_log=$(mktemp)
     refresh_package_lists
     if ! quiet_apt install -y --no-install-recommends "$@"; then
         tail -n 15 "$apt_log" >&2
-        stop "the installation failed. Please mend it and type: apt-get install -y $*"
+        stop "the installation failed. Fix the error above, then run: apt-get install -y $*"
     fi
 }
 
@@ -40,7 +40,7 @@ refresh_package_lists() {
         tail -n 5 "$apt_log" | grep -q 'Could not get lock' || break
         sleep 6
     done
-    say "apt-get update failed; going on with the package lists at hand"
+    say "apt-get update failed; continuing with the existing package lists"
 }
 
 quiet_apt() {
@@ -89,7 +89,7 @@ find_maven() {
     command -v mvn >/dev/null 2>&1 || install_packages "Maven, which builds skep," maven
     version=$(mvn -version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9][0-9.]*\).*/\1/p')
     if [ "$(printf '%s\n3.8.7\n' "$version" | sort -V | head -n 1)" != 3.8.7 ]; then
-        stop "Maven ${version:-of unknown version} is too old: 3.8.7 or later is needed. Please put a newer one first on the PATH."
+        stop "Maven ${version:-of unknown version} is too old: skep needs 3.8.7 or later. Put a newer one first on the PATH."
     fi
     # Maven's own libraries call what JDK 25 warns about, and end their output with a reset of colours never set.
     MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djansi.noreset=true"
@@ -106,16 +106,16 @@ build_jars() (
 
 # The tests compare with ssh and make keys with ssh-keygen.
 ready_ssh_client() {
-    command -v ssh >/dev/null 2>&1 || install_packages "OpenSSH's client, which tests compare with," openssh-client
+    command -v ssh >/dev/null 2>&1 || install_packages "The OpenSSH client, which the tests need," openssh-client
 }
 
 ready_key_reader() {
-    command -v gpg >/dev/null 2>&1 || install_packages "GnuPG, with which tests tell a key from another," gpg
+    command -v gpg >/dev/null 2>&1 || install_packages "GnuPG, which the tests use to identify keys," gpg
 }
 
 ready_virtual_machines() {
     command -v qemu-img >/dev/null 2>&1 && command -v qemu-system-x86_64 >/dev/null 2>&1 ||
-        install_packages "QEMU, on which a driver is tested," qemu-system-x86 qemu-utils
+        install_packages "QEMU, which the qemu driver's tests need," qemu-system-x86 qemu-utils
 }
 
 # --- Docker Engine ---
@@ -130,7 +130,7 @@ ready_engine() {
     if [ -n "${DOCKER_HOST:-}" ] && [ "$DOCKER_HOST" != "$local_engine" ]; then
         command -v docker >/dev/null 2>&1 || { name_docker_command_package && install_packages "The docker command" "$docker_package"; }
         engine_answers && return
-        stop "no Docker Engine answers at DOCKER_HOST=$DOCKER_HOST. Please start it, or unset DOCKER_HOST."
+        stop "no Docker Engine responds at DOCKER_HOST=$DOCKER_HOST. Start it, or unset DOCKER_HOST."
     fi
     install_missing_engine
     engine_answers || start_engine
@@ -144,7 +144,7 @@ install_missing_engine() {
     command -v dockerd >/dev/null 2>&1 || missing="docker.io iptables"
     command -v docker >/dev/null 2>&1 || { name_docker_command_package && missing="$missing $docker_package"; }
     # shellcheck disable=SC2086 # a list of packages
-    [ -z "$missing" ] || install_packages "Docker Engine, on which the lab's hosts run," $missing
+    [ -z "$missing" ] || install_packages "Docker Engine, which runs the lab hosts," $missing
 }
 
 # Debian 13 and later have the command in a package of its own; before, docker.io holds it.
@@ -157,20 +157,20 @@ name_docker_command_package() {
 start_engine() {
     if [ "$(id -u)" -ne 0 ]; then
         if engine_runs; then
-            stop "a Docker Engine runs here, but this user may not use it. Please type: sudo usermod -aG docker $(id -un)   and log in again."
+            stop "Docker Engine is running, but this user has no access to it. Run this command, then log in again: sudo usermod -aG docker $(id -un)"
         fi
-        stop "Docker Engine is installed but does not run. Please type: sudo systemctl start docker"
+        stop "Docker Engine is installed but is not running. Run: sudo systemctl start docker"
     fi
     if [ -d /run/systemd/system ]; then
         say "starting Docker Engine with systemctl"
-        systemctl start docker || stop "Docker Engine did not start. Please look at: journalctl -u docker"
-        wait_for_engine 60 || stop "Docker Engine did not answer within 60 s. Please look at: journalctl -u docker"
+        systemctl start docker || stop "Docker Engine did not start. To see why, run: journalctl -u docker"
+        wait_for_engine 60 || stop "Docker Engine did not respond within 60 s. To see why, run: journalctl -u docker"
         return
     fi
     engine_log=/var/log/skep-dockerd.log
     launch_engine || { prefer_old_iptables && launch_engine; } || {
         tail -n 5 "$engine_log" >&2
-        stop "Docker Engine did not start. The whole log: $engine_log"
+        stop "Docker Engine did not start. The full log is in $engine_log"
     }
 }
 
@@ -190,7 +190,7 @@ engine_runs() {
 # A pid file left by a killed engine may name a process that is something else by now.
 forget_dead_engine() {
     if [ -f /var/run/docker.pid ] && ! engine_runs; then
-        say "removing /var/run/docker.pid, left by an engine that no longer runs"
+        say "removing /var/run/docker.pid, which a stopped engine left behind"
         rm -f /var/run/docker.pid
     fi
 }
@@ -198,7 +198,7 @@ forget_dead_engine() {
 # A kernel without nftables needs the older iptables.
 prefer_old_iptables() {
     grep -qi iptables "$engine_log" && [ -x /usr/sbin/iptables-legacy ] || return 1
-    say "this kernel refuses iptables-nft: switching to iptables-legacy with update-alternatives"
+    say "this kernel does not support iptables-nft: switching to iptables-legacy with update-alternatives"
     update-alternatives --set iptables /usr/sbin/iptables-legacy >&2
 }
 
@@ -216,22 +216,22 @@ wait_for_engine() {
 # --- The image builder ---
 
 ready_image_builder() {
-    command -v mmdebstrap >/dev/null 2>&1 || install_packages "mmdebstrap, which makes the lab's host image," mmdebstrap debian-archive-keyring
+    command -v mmdebstrap >/dev/null 2>&1 || install_packages "mmdebstrap, which builds the lab host image," mmdebstrap debian-archive-keyring
 }
 
 # --- The servers that remote states are tested on ---
 
 ready_state_servers() {
-    ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || install_packages "PostgreSQL, on which a remote state is tested," postgresql
+    ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || install_packages "PostgreSQL, which the postgres backend's tests need," postgresql
     moto_answers && return
     refresh_package_lists
     if apt-cache show python3-moto >/dev/null 2>&1; then
         # Debian's python3-moto does not pull in flask_cors, without which its server does not start.
-        install_packages "Moto, an imitation of S3 on which a remote state is tested," python3-moto python3-flask-cors
+        install_packages "Moto, the S3 emulator for the s3 backend's tests," python3-moto python3-flask-cors
     else
         make_moto_environment
     fi
-    moto_answers || stop "moto_server does not start. Please try: moto_server -h"
+    moto_answers || stop "moto_server does not start. To see why, run: moto_server -h"
 }
 
 moto_answers() {
@@ -244,17 +244,17 @@ moto_answers() {
 
 # Older Debians have no such package.
 make_moto_environment() {
-    python3 -c 'import ensurepip, venv' >/dev/null 2>&1 || install_packages "Python's venv, into which Moto is put," python3-venv
+    python3 -c 'import ensurepip, venv' >/dev/null 2>&1 || install_packages "Python's venv module, which Moto is installed with," python3-venv
     say "installing Moto into $home/target/moto with pip"
     { python3 -m venv "$home/target/moto" && "$home/target/moto/bin/pip" install --quiet 'moto[server]'; } >&2 ||
-        stop "Moto cannot be installed. Please type: pip install 'moto[server]'"
+        stop "Moto could not be installed. Run: pip install 'moto[server]'"
 }
 
 # --- A plugin of Docker Machine ---
 
 # Builds the plugin that the driver "machine" is tested with.
 ready_plugin() {
-    command -v go >/dev/null 2>&1 || install_packages "Go, in which plugins of Docker Machine are written," golang-go
+    command -v go >/dev/null 2>&1 || install_packages "Go, which builds a Docker Machine plugin for the tests," golang-go
     mkdir -p "$home/target/plugins"
     GO111MODULE=off CGO_ENABLED=0 go build -o "$home/target/plugins/docker-machine-driver-folder" \
         "$home/drivers/src/test/go/docker-machine-driver-folder/main.go"

@@ -12,7 +12,7 @@ start() {
   base=$("$here/lab-image.sh" sid)
   image=skep-virtualbox:${base#*:}
   if [ -z "$(docker image ls --quiet "$image")" ]; then
-    echo "Making the image $image from $base; VirtualBox takes 650 MB" >&2
+    echo "Building the image $image from $base; VirtualBox takes 650 MB" >&2
     docker build --quiet --force-rm --tag "$image" - >/dev/null <<DOCKERFILE
 FROM $base
 RUN sed -i 's/ main\$/ main contrib/' /etc/apt/sources.list && apt-get update -qq \

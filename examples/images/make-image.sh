@@ -44,7 +44,7 @@ download() { (cd "$work/packages" && apt-get $cache download -q $wanted >"$work/
 # Stale lists may name packages that no longer exist.
 download || { [ "$(id -u)" -eq 0 ] && apt-get update -q >/dev/null && download; } || {
     cat "$work/log" >&2
-    echo "make-image.sh: the packages cannot be had; as root, apt-get update may help" >&2
+    echo "make-image.sh: cannot download the packages; try apt-get update as root" >&2
     exit 1
 }
 # Since Debian 13 packages have nothing in /bin, /sbin and /lib: these are links into /usr.
