@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
-import io.skep.swarm.cluster.SwarmImporter;
+import io.skep.swarm.cluster.SwarmDocument;
 import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -123,7 +123,7 @@ public final class LiveSwarmReader {
         List<AdoptedResource> objects = readObjects(engine);
         skipClusterVolumes(engine);
         return new LiveSwarm(
-                Optional.of(SwarmImporter.of(membership.orElseThrow())),
+                Optional.of(SwarmDocument.toResource(membership.orElseThrow())),
                 nodes,
                 legacy,
                 objects,

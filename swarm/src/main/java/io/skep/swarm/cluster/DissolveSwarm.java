@@ -1,7 +1,6 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -11,6 +10,7 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.SwarmOutputs;
@@ -21,12 +21,7 @@ import java.util.Optional;
  * Dissolves a swarm whose first manager was initialized but never added to the state as a node. Does nothing if every
  * node has already left, or if that host is gone or belongs to another swarm.
  */
-public record DissolveSwarm(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record DissolveSwarm(Address address) implements ClusterStep {
 
     @Override
     public String title() {

@@ -2,7 +2,6 @@ package io.skep.swarm.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -14,6 +13,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
@@ -33,15 +33,10 @@ public record InitSwarm(
         Address address,
         Address host,
         Entries spec,
-        @JsonProperty("node") Entries nodeSpec) implements Step {
+        @JsonProperty("node") Entries nodeSpec) implements ClusterStep.OnHost {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
     private static final Command SHOW_ROUTES = Command.readOnly("ip", "-4", "route", "show");
-
-    @Override
-    public Address target() {
-        return host;
-    }
 
     @Override
     public String title() {

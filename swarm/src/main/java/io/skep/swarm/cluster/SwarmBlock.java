@@ -63,7 +63,7 @@ public final class SwarmBlock implements BlockType {
     /** Copies the swarm's {@code log} block into every service that has none. The engine accepts task defaults but does not store them. */
     public static void applyDefaultLogging(Map<Address, Resource> resources) {
         Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
-                .map(swarm -> SwarmSpec.of(swarm.spec()).log())
+                .map(swarm -> SwarmSpec.of(swarm.spec()).rawLog())
                 .orElse(Entries.NONE);
         if (!log.entries().isEmpty()) {
             resources.replaceAll((address, resource) ->

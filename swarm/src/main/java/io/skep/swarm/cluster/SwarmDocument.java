@@ -6,21 +6,27 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.document.UnsupportedFields;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts between the swarm resource's spec and the Engine API's JSON documents. Has no side effects. */
-final class SwarmDocument {
+public final class SwarmDocument {
 
     private static final String REMOVED_BLOCKS_KEY = "gone";
     private static final Set<String> CA_BLOCKS = Set.of("external_ca", "ca");
@@ -52,11 +58,7 @@ final class SwarmDocument {
 
     /** Returns the body of {@code POST /swarm/init}. */
     static ObjectNode initRequest(Entries spec, NodeAddresses addresses, Ownership ownership) {
-        ObjectNode document = addresses.toRequestBody();
-        new DocumentWriter(spec, document)
-                .texts("default_addr_pool", "DefaultAddrPool")
-                .number("subnet_size", "SubnetSize")
-                .number("data_path_port", "DataPathPort");
+        ObjectNode document = addresses.toInitRequest(spec);
         document.set("Spec", patch(EngineJson.object(), spec, Entries.NONE, ownership));
         return document;
     }
@@ -109,5 +111,27 @@ final class SwarmDocument {
                 .number("data_path_port", cluster.json().path("DataPathPort"))
                 .put("labels", OwnerLabels.userLabels(cluster.labels()))
                 .entries();
+    }
+
+    /** Returns the {@code swarm} block for the settings that a manager reports. */
+    public static AdoptedResource toResource(Membership manager) {
+        RefreshTarget emptyTarget =
+                new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
+        Entries observed = observedValues(manager.cluster(), emptyTarget).with("rotate", Value.NOTHING);
+        Entries body = new NonDefaultValues(defaults()).filter(SwarmSpec.SCHEMA, observed);
+        List<String> unsupported = UnsupportedFields.describeLostFields(
+                manager.cluster().spec(),
+                patch(EngineJson.object(), observed, Entries.NONE, new Ownership("", "")),
+                Set.of("/Name"));
+        return new AdoptedResource(Cluster.ADDRESS, SwarmSpec.SCHEMA, body, manager.clusterId(), unsupported);
+    }
+
+    private static Map<String, Value> defaults() {
+        TreeMap<String, Value> defaults = new TreeMap<>();
+        SwarmSetting.ALL.forEach(setting -> defaults.put(setting.name(), setting.defaultValue()));
+        defaults.put("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
+        defaults.put("subnet_size", Values.number(24));
+        defaults.put("data_path_port", Values.number(4789));
+        return defaults;
     }
 }

@@ -38,7 +38,8 @@ public record SwarmSpec(
         Ca ca,
         Map<String, String> rotate,
         UpgradePolicy upgrade,
-        Entries log,
+        Log log,
+        @Named("log") Entries rawLog,
         @Named("external_ca") List<Entries> rawExternalCa,
         @Named("rotate") Entries rawRotate) {
 
@@ -53,6 +54,8 @@ public record SwarmSpec(
     }
 
     public record ExternalCa(Value url) {}
+
+    public record Log(Optional<String> driver) {}
 
     static final String LOG_BLOCK = "log";
 

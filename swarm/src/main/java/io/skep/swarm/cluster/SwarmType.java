@@ -81,7 +81,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
         Entries own = copy.remove(spec, "The copy has a CA of its own.", "ca", "external_ca");
         return copy.simulated()
                 ? own
-                : copy.withLocalLogs(own, Values.textOf(Values.entriesOf(own, "log"), "driver"), "log");
+                : copy.withLocalLogs(own, SwarmSpec.of(own).log().driver(), "log");
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.skep.swarm.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import tools.jackson.databind.JsonNode;
 
@@ -19,14 +19,9 @@ import tools.jackson.databind.JsonNode;
 public record UpdateSwarm(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removals) implements Step {
+        @JsonProperty("dropped") Entries removals) implements ClusterStep {
 
     private static final ApiPath SWARM = ApiPath.to("/swarm");
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

@@ -62,10 +62,7 @@ final class FakeCluster {
     }
 
     boolean isAutolocked() {
-        return document.path("Spec")
-                .path("EncryptionConfig")
-                .path("AutoLockManagers")
-                .asBoolean(false);
+        return document.at("/Spec/EncryptionConfig/AutoLockManagers").asBoolean(false);
     }
 
     /** Returns the unlock key, or an empty string if autolock is off. */
@@ -76,29 +73,22 @@ final class FakeCluster {
 
     String token(String role) {
         int count = generatedState().path(role).asInt(0);
-        return "SWMTKN-1-" + Cluster.digest(generatedState().path("Root").asString("")) + "-" + id + "secretof" + role
-                + (count == 0 ? "" : count);
+        return "SWMTKN-1-" + Cluster.digest(root()) + "-" + id + "secretof" + role + (count == 0 ? "" : count);
     }
 
     ObjectNode description(boolean includeTokens) {
         ObjectNode description = EngineJson.object().put("ID", id);
-        description.set(
-                "Version",
-                EngineJson.object()
-                        .put("Index", generatedState().path("Version").asInt(1)));
+        description
+                .putObject("Version")
+                .put("Index", generatedState().path("Version").asInt(1));
         description.set("Spec", document.path("Spec").deepCopy());
-        description.set(
-                "TLSInfo",
-                EngineJson.object()
-                        .put("TrustRoot", generatedState().path("Root").asString("")));
+        description.putObject("TLSInfo").put("TrustRoot", root());
         description.put("RootRotationInProgress", isRotating());
         description.set("DefaultAddrPool", document.path("DefaultAddrPool"));
         description.put("SubnetSize", document.path("SubnetSize").asInt(24));
         description.put("DataPathPort", document.path("DataPathPort").asInt(4789));
         if (includeTokens) {
-            description.set(
-                    "JoinTokens",
-                    EngineJson.object().put("Manager", token("manager")).put("Worker", token("worker")));
+            description.putObject("JoinTokens").put("Manager", token("manager")).put("Worker", token("worker"));
         }
         return description;
     }
@@ -115,8 +105,7 @@ final class FakeCluster {
             return FakeResponse.invalid("if a signing CA key is provided, the signing CA cert must also be provided");
         }
         ObjectNode spec = desired.deepCopy();
-        long previousForceRotate =
-                document.path("Spec").path("CAConfig").path("ForceRotate").asLong(0);
+        long previousForceRotate = document.at("/Spec/CAConfig/ForceRotate").asLong(0);
         document.set("Spec", spec);
         applyCaConfig(spec, previousForceRotate);
         updateUnlockKey(query.containsKey("rotateManagerUnlockKey"));
@@ -176,7 +165,7 @@ final class FakeCluster {
     }
 
     private void rotateTo(String root) {
-        if (!root.equals(generatedState().path("Root").asString(""))) {
+        if (!root.equals(root())) {
             generatedState().put("Next", root).put("Readings", 0);
         } else {
             generatedState().remove("Next");

@@ -1,7 +1,8 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.remote.CommandResult;
+import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +124,7 @@ public final class FakeContainers {
         } else if (missingImages.contains(body.path("Image").asString(""))) {
             return FakeResponse.notFound("No such image: " + body.path("Image").asString(""));
         }
-        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", create(name, body))));
+        return FakeResponse.created(EngineJson.object().put("Id", create(name, body)));
     }
 
     private String create(String name, ObjectNode body) {
@@ -139,12 +140,11 @@ public final class FakeContainers {
     }
 
     private FakeResponse setRunning(ObjectNode container, boolean running) {
-        container.set(
-                "State",
-                EngineJson.object()
-                        .put("Running", running)
-                        .put("Restarting", crashOnStart)
-                        .put("ExitCode", crashOnStart ? 1 : 0));
+        container
+                .putObject("State")
+                .put("Running", running)
+                .put("Restarting", crashOnStart)
+                .put("ExitCode", crashOnStart ? 1 : 0);
         changeListener.accept(this);
         return FakeResponse.empty();
     }
@@ -179,19 +179,51 @@ public final class FakeContainers {
 
     /** Returns all containers as one JSON document for saving. */
     synchronized ArrayNode toJson() {
-        ArrayNode document = EngineJson.array();
-        containers.values().forEach(document::add);
-        return document;
+        return EngineJson.array().addAll(containers.values());
     }
 
     /** Restores the containers from a document that {@link #toJson} returned. */
     synchronized void restore(JsonNode document) {
-        List<JsonNode> elements = new ArrayList<>();
-        document.forEach(elements::add);
-        for (JsonNode element : elements) {
+        for (JsonNode element : document) {
             ObjectNode container = (ObjectNode) element;
             containers.put(id(container), container);
             lastId = Math.max(lastId, Integer.parseInt(id(container).replaceAll("\\D", "")));
         }
+    }
+
+    /** Returns the result of a {@code curl} command that requests {@code /info} from a Classic Swarm manager.
+     * That reports the engines that its discovery URL lists. */
+    synchronized CommandResult legacyInfo(String line) {
+        Optional<ObjectNode> manager = containers.values().stream()
+                .filter(container -> container.path("State").path("Running").asBoolean(false))
+                .filter(container -> commandArgs(container).contains("manage"))
+                .findFirst();
+        return manager.map(
+                        container -> new CommandResult(0, EngineJson.write(infoDocument(commandArgs(container))), ""))
+                .orElseGet(() -> new CommandResult(
+                        7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
+    }
+
+    private static List<String> commandArgs(JsonNode container) {
+        return ObservedValues.texts(container.at("/Config/Cmd"));
+    }
+
+    private static ObjectNode infoDocument(List<String> args) {
+        String discovery = args.getLast();
+        List<String> engines = discovery.startsWith("nodes://")
+                ? List.of(discovery.substring("nodes://".length()).split(",", -1))
+                : List.of();
+        ObjectNode info = EngineJson.object();
+        ArrayNode status = info.putArray("SystemStatus");
+        status.addArray().add("Role").add("primary");
+        status.addArray().add("Strategy").add(args.get(args.indexOf("--strategy") + 1));
+        status.addArray().add("Filters").add("health, port, containerslots, dependency, affinity, constraint");
+        status.addArray().add("Nodes").add(Integer.toString(engines.size()));
+        for (String engine : engines) {
+            status.addArray().add(" " + engine.split(":", 2)[0]).add(engine);
+            status.addArray().add("  └ Status").add("Healthy");
+            status.addArray().add("  └ Containers").add("1 (1 Running, 0 Paused, 0 Stopped)");
+        }
+        return info;
     }
 }

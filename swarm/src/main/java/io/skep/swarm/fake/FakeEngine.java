@@ -43,6 +43,9 @@ public final class FakeEngine implements Connection {
     private final String firstAddress;
     private final Set<String> formerAddresses = ConcurrentHashMap.newKeySet();
     private final FakeSwarmDirectory directory;
+    private final FakeMember member;
+    private final FakeImages images;
+    private final FakeContainers containers;
     private final FakeRoutes routes;
     private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
@@ -75,8 +78,12 @@ public final class FakeEngine implements Connection {
         this.firstAddress = address;
         this.directory = new FakeSwarmDirectory(this, swarms);
         this.recordsRequests = swarms == SHARED;
+        this.member = new FakeMember(changed -> swarms.save(this, FakeSwarms.MEMBER_PREFIX, changed::toJson));
+        this.images = new FakeImages(changed -> swarms.save(this, FakeSwarms.IMAGES_PREFIX, changed::toJson));
+        this.containers =
+                new FakeContainers(changed -> swarms.save(this, FakeSwarms.CONTAINERS_PREFIX, changed::toJson));
         this.routes = new FakeRoutes(this, swarms);
-        swarms.restore(this, member());
+        swarms.restore(this, member);
     }
 
     public String name() {
@@ -97,7 +104,7 @@ public final class FakeEngine implements Connection {
         String previous = address;
         address = newAddress;
         addFormerAddress(previous);
-        member().markDirty();
+        member.markDirty();
     }
 
     void addFormerAddress(String former) {
@@ -119,31 +126,31 @@ public final class FakeEngine implements Connection {
     /** Makes the host unreachable. Its swarm reports the node as down. */
     public void silence() {
         silent = true;
-        member().markDirty();
+        member.markDirty();
     }
 
     /** Makes the host reachable again. */
     public void wake() {
         silent = false;
-        member().markDirty();
+        member.markDirty();
     }
 
     /** Restarts the engine, which stops its tasks. A manager of an autolocked swarm is locked afterward. */
     public void restart() {
         stopTasks();
         reload();
-        member().restart();
+        member.restart();
     }
 
     /** Stops the engine's tasks, as a reboot does. */
     public void stopTasks() {
-        Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.stopTasksOn(member().nodeId()));
+        Optional.ofNullable(swarm()).ifPresent(swarm -> swarm.stopTasksOn(member.nodeId()));
     }
 
     /** Makes the engine read its labels again, and report them to its swarm. */
     public void reload() {
         Optional.ofNullable(swarm()).ifPresent(swarm -> {
-            swarm.describe(member().nodeId());
+            swarm.describe(member.nodeId());
             swarm.reconcile();
         });
     }
@@ -186,7 +193,7 @@ public final class FakeEngine implements Connection {
      */
     boolean listensOn(String endpoint) {
         return !hasLeft(endpoint)
-                && (endpoint.equals(address + ":2377") || endpoint.equals(member().advertiseAddress() + ":2377"));
+                && (endpoint.equals(address + ":2377") || endpoint.equals(member.advertiseAddress() + ":2377"));
     }
 
     /** Returns the registries that this engine can reach. */
@@ -196,12 +203,12 @@ public final class FakeEngine implements Connection {
 
     /** Returns the images that were loaded into the engine. */
     public FakeImages images() {
-        return routes.images();
+        return images;
     }
 
     /** Returns the engine's containers and images. */
     public FakeContainers containers() {
-        return routes.containers();
+        return containers;
     }
 
     /**
@@ -225,18 +232,14 @@ public final class FakeEngine implements Connection {
         return execs;
     }
 
-    boolean isUnreachable() {
-        return silent;
-    }
-
     /** Returns the engine's own view of its swarm membership. */
     public FakeMember member() {
-        return routes.member();
+        return member;
     }
 
     /** Returns the swarm that the engine is in, or null if it is in none. */
     public @Nullable FakeSwarm swarm() {
-        return member().swarm();
+        return member.swarm();
     }
 
     /** Sets the newest API version that the engine supports. */
@@ -262,7 +265,7 @@ public final class FakeEngine implements Connection {
     public Optional<CommandResult> answer(Command command) {
         String line = command.line();
         if (command.equals(NodeIdentity.READ_CERTIFICATE)) {
-            return Optional.of(new CommandResult(0, FakeNodeCertificate.of(member()), ""));
+            return Optional.of(new CommandResult(0, directory.nodeCertificate(), ""));
         }
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
             return Optional.of(new CommandResult(0, DNS_RESPONSE_HEADER, ""));
@@ -284,9 +287,9 @@ public final class FakeEngine implements Connection {
             return Optional.of(new CommandResult(0, VOTE_LOG_LINE, ""));
         }
         if (isNatCommand(line)) {
-            return Optional.of(member().runIptables(line));
+            return Optional.of(member.runIptables(line));
         } else if (line.startsWith("curl -4 ")) {
-            return Optional.of(FakeLegacySwarm.info(containers().all(), line));
+            return Optional.of(containers.legacyInfo(line));
         }
 
         boolean succeeds = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
@@ -328,7 +331,7 @@ public final class FakeEngine implements Connection {
         if (silent) {
             throw new RemoteException(name + ": no route to host", true);
         }
-        return new FakeStream(routes, version);
+        return new FakeStream(routes, images, version);
     }
 
     @Override

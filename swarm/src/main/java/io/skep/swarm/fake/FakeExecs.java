@@ -36,7 +36,7 @@ final class FakeExecs {
             body.path("Cmd").forEach(arg -> args.add(arg.asString("")));
             String id = "exec" + (argsByExecId.size() + 1) + parts[1];
             argsByExecId.put(id, args);
-            return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", id)));
+            return FakeResponse.created(EngineJson.object().put("Id", id));
         }
         List<String> args = parts.length == 3 ? argsByExecId.get(parts[1]) : null;
         if (args == null) {

@@ -54,7 +54,7 @@ final class FakeLocalNetworks {
         network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
         byName.put(name, network);
         changeListener.run();
-        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", "local-" + name)));
+        return FakeResponse.created(EngineJson.object().put("Id", "local-" + name));
     }
 
     /** Returns all networks as one JSON document for saving. */

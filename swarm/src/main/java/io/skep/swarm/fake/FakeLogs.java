@@ -40,11 +40,7 @@ final class FakeLogs {
 
     FakeResponse handle(JsonNode service, Map<String, String> query) {
         String id = FakeStore.idOf(service);
-        boolean tty = service.path("Spec")
-                .path("TaskTemplate")
-                .path("ContainerSpec")
-                .path("TTY")
-                .asBoolean(false);
+        boolean tty = service.at("/Spec/TaskTemplate/ContainerSpec/TTY").asBoolean(false);
         StringBuilder body = new StringBuilder();
         int sent = 0;
         for (LogEntry entry : selectEntries(id, query)) {

@@ -64,8 +64,7 @@ final class FakeNetworks {
             network.put("Driver", "");
         }
         String id = store.add(KIND, prefix, network);
-        return new FakeResponse(
-                201, EngineJson.write(EngineJson.object().put("ID", id).put("Id", id)));
+        return FakeResponse.created(EngineJson.object().put("ID", id).put("Id", id));
     }
 
     private boolean allocate(ObjectNode network, ObjectNode ipam) {
@@ -124,15 +123,10 @@ final class FakeNetworks {
     }
 
     private static boolean publishesIngressPort(JsonNode endpoint) {
-        for (JsonNode port : endpoint.path("Ports")) {
-            if (!port.path("PublishMode").asString("ingress").equals("host")) {
-                return true;
-            }
-        }
-        return false;
+        return endpoint.path("Ports").valueStream().anyMatch(port -> !FakeServices.isHostMode(port));
     }
 
-    private Optional<ObjectNode> findIngress() {
+    Optional<ObjectNode> findIngress() {
         return store.list(KIND).stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
                 .findFirst();

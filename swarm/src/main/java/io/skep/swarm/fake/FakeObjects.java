@@ -166,8 +166,7 @@ final class FakeObjects {
         object.set("Spec", requestedSpec);
         FakeJobs.startIteration(object);
         String objectId = store.add(kind, kind + swarmKey, object);
-        return new FakeResponse(
-                201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
+        return FakeResponse.created(EngineJson.object().put("ID", objectId).put("Id", objectId));
     }
 
     private Optional<FakeResponse> updateError(String kind, JsonNode object, JsonNode spec) {

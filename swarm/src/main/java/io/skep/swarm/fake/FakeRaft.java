@@ -227,7 +227,7 @@ final class FakeRaft {
     private boolean isReachable(String nodeId) {
         FakeEngine engine = engines.get(nodeId);
         return engine != null
-                && !engine.isUnreachable()
+                && !engine.silenced()
                 && engine.member().nodeId().equals(nodeId)
                 && engine.member().knowsNodeId()
                 && !isCutOff(nodeId);

@@ -20,7 +20,7 @@ public final class FakeRegistry {
     /** Stubs the digest of an image and the platforms that it supports, such as {@code linux/amd64}. */
     public void stubImage(String image, String digest, String... platforms) {
         ObjectNode body = EngineJson.object();
-        body.set("Descriptor", EngineJson.object().put("digest", digest));
+        body.putObject("Descriptor").put("digest", digest);
         ArrayNode list = body.putArray("Platforms");
         for (String platform : platforms) {
             String[] parts = platform.split("/", 2);

@@ -22,6 +22,10 @@ record FakeResponse(int status, String body, Charset charset, boolean truncated)
         return new FakeResponse(200, EngineJson.write(body));
     }
 
+    static FakeResponse created(JsonNode body) {
+        return new FakeResponse(201, EngineJson.write(body));
+    }
+
     static FakeResponse empty() {
         return new FakeResponse(200, "");
     }

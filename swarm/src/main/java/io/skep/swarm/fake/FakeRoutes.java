@@ -40,27 +40,11 @@ final class FakeRoutes {
     private final FakeEngine engine;
     private final FakeSwarms swarms;
     private final FakeMember member;
-    private final FakeContainers containers;
-    private final FakeImages images;
 
     FakeRoutes(FakeEngine engine, FakeSwarms swarms) {
         this.engine = engine;
         this.swarms = swarms;
-        this.member = new FakeMember(changed -> swarms.save(engine, changed));
-        this.images = new FakeImages(changed -> swarms.save(engine, changed));
-        this.containers = new FakeContainers(changed -> swarms.save(engine, changed));
-    }
-
-    FakeMember member() {
-        return member;
-    }
-
-    FakeImages images() {
-        return images;
-    }
-
-    FakeContainers containers() {
-        return containers;
+        this.member = engine.member();
     }
 
     FakeResponse handle(String method, String target, JsonNode body, Optional<String> auth) {
@@ -78,7 +62,9 @@ final class FakeRoutes {
         }
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
             String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);
-            return images.handle(method, decoded).orElseGet(() -> containers.handle(method, decoded, query, body));
+            return engine.images()
+                    .handle(method, decoded)
+                    .orElseGet(() -> engine.containers().handle(method, decoded, query, body));
         }
         return switch (method + " " + path) {
             case "GET /_ping" -> FakeResponse.empty();

@@ -119,7 +119,7 @@ final class FakeServices {
                         + (isHostMode(taken) ? "a host-published port" : "an ingress port")));
     }
 
-    private static boolean isHostMode(JsonNode port) {
+    static boolean isHostMode(JsonNode port) {
         return port.path("PublishMode").asString("").equals("host");
     }
 
@@ -132,13 +132,11 @@ final class FakeServices {
     }
 
     private static boolean hasRuntimeReference(JsonNode container, String config) {
-        for (JsonNode reference : container.path("Configs")) {
-            if (reference.has("Runtime")
-                    && reference.path("ConfigID").asString("").equals(config)) {
-                return true;
-            }
-        }
-        return false;
+        return container
+                .path("Configs")
+                .valueStream()
+                .anyMatch(reference -> reference.has("Runtime")
+                        && reference.path("ConfigID").asString("").equals(config));
     }
 
     /** Returns the spec as the swarm stores and reports it. */

@@ -234,7 +234,7 @@ final class FakeStore {
     }
 
     private void commit(String kind, ObjectNode object) {
-        object.set("Version", EngineJson.object().put("Index", ++revision));
+        object.putObject("Version").put("Index", ++revision);
         if (kind.equals("nodes")) {
             updatedNodes.add(idOf(object));
         }

@@ -24,10 +24,12 @@ final class FakeStream implements RemoteStream {
 
     private final ByteArrayOutputStream requestBytes = new ByteArrayOutputStream();
     private final FakeRoutes routes;
+    private final FakeImages images;
     private final String responseHeadSuffix;
     private @Nullable InputStream response;
 
-    FakeStream(FakeRoutes routes, ApiVersion version) {
+    FakeStream(FakeRoutes routes, FakeImages images, ApiVersion version) {
+        this.images = images;
         this.routes = routes;
         this.responseHeadSuffix = " Fake\r\nTransfer-Encoding: chunked\r\nApi-Version: " + version + "\r\n\r\n";
     }
@@ -71,7 +73,7 @@ final class FakeStream implements RemoteStream {
             byte[] body = head.body(request, true).readAllBytes();
             stream = new ByteArrayInputStream(encode(
                     requestLine[1].contains("/images/load")
-                            ? routes.images().load(body)
+                            ? images.load(body)
                             : routes.handle(
                                     requestLine[0],
                                     requestLine[1],

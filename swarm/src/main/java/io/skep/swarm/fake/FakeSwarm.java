@@ -271,9 +271,7 @@ public final class FakeSwarm {
 
     /** Returns the ingress network, or empty if it was removed. */
     public synchronized Optional<ObjectNode> ingress() {
-        return store.list("networks").stream()
-                .filter(network -> network.path("Ingress").asBoolean(false))
-                .findFirst();
+        return networks.findIngress();
     }
 
     /** Returns whether the node is one of the swarm's managers. */
@@ -303,11 +301,12 @@ public final class FakeSwarm {
 
     synchronized String addNode(FakeEngine engine, String role, String availability) {
         ObjectNode node = EngineJson.object();
-        ObjectNode nodeSpec = EngineJson.object().put("Role", role).put("Availability", availability);
-        nodeSpec.set("Labels", EngineJson.object());
-        node.set("Spec", nodeSpec);
+        node.putObject("Spec")
+                .put("Role", role)
+                .put("Availability", availability)
+                .putObject("Labels");
         node.set("Description", engine.description());
-        node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
+        node.putObject("Status").put("State", "ready").put("Addr", engine.address());
         String nodeId = store.add("nodes", "node" + key, node);
         attach(engine, nodeId);
         return nodeId;

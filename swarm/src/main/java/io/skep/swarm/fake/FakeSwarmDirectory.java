@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +18,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import javax.security.auth.x500.X500Principal;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,6 +45,8 @@ public final class FakeSwarmDirectory {
             "certificates/swarm-node.key",
             "certificates/swarm-root-ca.crt",
             "raft/wal-v3-encrypted/0.wal");
+
+    private static final byte[] ED25519 = der(0x30, der(0x06, new byte[] {43, 101, 112}));
 
     private final FakeEngine engine;
     private final FakeSwarms swarms;
@@ -158,5 +163,41 @@ public final class FakeSwarmDirectory {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    /**
+     * Returns the node certificate in PEM form, or an empty string if the engine is in no simulated swarm. It has SwarmKit's
+     * subject. Its key and signature are zeros, because nothing verifies them.
+     */
+    String nodeCertificate() {
+        FakeMember member = engine.member();
+        FakeSwarm swarm = member.swarm();
+        if (swarm == null) {
+            return "";
+        }
+        String role = swarm.isManager(member.nodeId()) || member.staleManagerRole() ? "manager" : "worker";
+        byte[] name =
+                new X500Principal("CN=" + member.nodeId() + ",OU=swarm-" + role + ",O=" + swarm.id()).getEncoded();
+        byte[] time = der(0x17, "260101000000Z".getBytes(StandardCharsets.US_ASCII));
+        byte[] publicKey = der(0x30, ED25519, der(0x03, new byte[33]));
+        byte[] body = der(0x30, der(0x02, new byte[] {1}), ED25519, name, der(0x30, time, time), name, publicKey);
+        return "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getEncoder().encodeToString(der(0x30, body, ED25519, der(0x03, new byte[65])))
+                + "\n-----END CERTIFICATE-----\n";
+    }
+
+    private static byte[] der(int tag, byte[]... parts) {
+        int length = Stream.of(parts).mapToInt(part -> part.length).sum();
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        encoded.write(tag);
+        if (length > 255) {
+            encoded.write(0x82);
+            encoded.write(length >> 8);
+        } else if (length > 127) {
+            encoded.write(0x81);
+        }
+        encoded.write(length);
+        Stream.of(parts).forEach(encoded::writeBytes);
+        return encoded.toByteArray();
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,9 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FakeSwarms {
 
     private static final String SWARM_PREFIX = "swarm/";
-    private static final String IMAGES_PREFIX = "images/";
-    private static final String MEMBER_PREFIX = "member/";
-    private static final String CONTAINERS_PREFIX = "containers/";
+    static final String IMAGES_PREFIX = "images/";
+    static final String MEMBER_PREFIX = "member/";
+    static final String CONTAINERS_PREFIX = "containers/";
 
     private final SimulationStore storage;
     private final SortedMap<String, String> saved;
@@ -111,19 +112,9 @@ public final class FakeSwarms {
         return Collections.unmodifiableMap(byId);
     }
 
-    /** Saves an engine's swarm membership after a change. */
-    void save(FakeEngine engine, FakeMember member) {
-        storage.put(MEMBER_PREFIX + engine.firstAddress(), () -> EngineJson.write(member.toJson()));
-    }
-
-    /** Saves an engine's containers after a change. */
-    void save(FakeEngine engine, FakeContainers containers) {
-        storage.put(CONTAINERS_PREFIX + engine.firstAddress(), () -> EngineJson.write(containers.toJson()));
-    }
-
-    /** Saves an engine's images after a change. */
-    void save(FakeEngine engine, FakeImages images) {
-        storage.put(IMAGES_PREFIX + engine.firstAddress(), () -> EngineJson.write(images.toJson()));
+    /** Saves an engine's membership, containers or images after a change. */
+    void save(FakeEngine engine, String prefix, Supplier<JsonNode> document) {
+        storage.put(prefix + engine.firstAddress(), () -> EngineJson.write(document.get()));
     }
 
     /** Deletes the saved data of an engine whose host was destroyed. */
@@ -135,20 +126,18 @@ public final class FakeSwarms {
 
     /** Restores an engine's saved swarm membership and containers. */
     void restore(FakeEngine engine, FakeMember member) {
-        Optional.ofNullable(saved.get(IMAGES_PREFIX + engine.firstAddress()))
-                .map(EngineJson::parse)
-                .ifPresent(engine.images()::restore);
-        Optional.ofNullable(saved.get(CONTAINERS_PREFIX + engine.firstAddress()))
-                .map(EngineJson::parse)
-                .ifPresent(engine.containers()::restore);
-        Optional.ofNullable(saved.get(MEMBER_PREFIX + engine.firstAddress()))
-                .map(EngineJson::parse)
-                .ifPresent(document -> {
-                    FakeSwarm swarm = byId.get(document.path("swarm").asString(""));
-                    member.restore(document, swarm);
-                    if (swarm != null) {
-                        swarm.attach(engine, member.nodeId());
-                    }
-                });
+        savedOf(engine, IMAGES_PREFIX).ifPresent(engine.images()::restore);
+        savedOf(engine, CONTAINERS_PREFIX).ifPresent(engine.containers()::restore);
+        savedOf(engine, MEMBER_PREFIX).ifPresent(document -> {
+            FakeSwarm swarm = byId.get(document.path("swarm").asString(""));
+            member.restore(document, swarm);
+            if (swarm != null) {
+                swarm.attach(engine, member.nodeId());
+            }
+        });
+    }
+
+    private Optional<JsonNode> savedOf(FakeEngine engine, String prefix) {
+        return Optional.ofNullable(saved.get(prefix + engine.firstAddress())).map(EngineJson::parse);
     }
 }

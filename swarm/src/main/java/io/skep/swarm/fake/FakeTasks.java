@@ -329,7 +329,7 @@ final class FakeTasks {
             task.path(ENDPOINT)
                     .path("Ports")
                     .valueStream()
-                    .filter(port -> port.path("PublishMode").asString("").equals("host"))
+                    .filter(FakeServices::isHostMode)
                     .forEach(port -> status.withArray("/PortStatus/Ports").add(port));
         }
         if (!status.equals(task.path("Status"))) {

@@ -59,7 +59,7 @@ final class FakeVolumes {
         volume.set("Labels", body.path("Labels"));
         volume.set("Spec", body.path("ClusterVolumeSpec"));
         store.add(KIND, idPrefix, volume);
-        return new FakeResponse(201, EngineJson.write(toApiJson(volume)));
+        return FakeResponse.created(toApiJson(volume));
     }
 
     private FakeResponse remove(String id, ObjectNode volume) {
@@ -96,7 +96,7 @@ final class FakeVolumes {
             return nodes;
         }
         for (ObjectNode task : store.list("tasks")) {
-            for (JsonNode mount : task.path("Spec").path("ContainerSpec").path("Mounts")) {
+            for (JsonNode mount : task.at("/Spec/ContainerSpec/Mounts")) {
                 if (mount.path("Type").asString("").equals("cluster")
                         && mount.path("Source").equals(volume.path("Name"))
                         && task.path("DesiredState").asString("").equals("running")) {

@@ -236,8 +236,7 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
     }
 
     private static void reportError(EvaluatedBlock host, String name, String summary, String detail, String hint) {
-        SourceRange blockLocation = host.sourceRanges().getOrDefault(KIND, host.range());
-        SourceRange location = host.sourceRanges().getOrDefault(KIND + "." + name, blockLocation);
+        SourceRange location = BLOCK.range(host, name);
         host.diagnostics()
                 .add(Diagnostic.error(summary, host.address() + " " + detail, location)
                         .withHint(hint));

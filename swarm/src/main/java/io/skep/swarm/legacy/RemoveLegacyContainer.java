@@ -2,12 +2,12 @@ package io.skep.swarm.legacy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,12 +19,7 @@ import java.util.Optional;
  * @param roleName {@code manager} or {@code agent}
  */
 public record RemoveLegacyContainer(
-        Address address, @JsonProperty("part") String roleName) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+        Address address, @JsonProperty("part") String roleName) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

@@ -2,7 +2,6 @@ package io.skep.swarm.legacy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -13,6 +12,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.AdvertiseAddress;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
 import java.util.List;
@@ -27,15 +27,10 @@ import java.util.Optional;
  * @param roleName {@code manager} or {@code agent}
  */
 public record RunLegacyContainer(
-        Address address, Entries spec, @JsonProperty("part") String roleName) implements Step {
+        Address address, Entries spec, @JsonProperty("part") String roleName) implements ClusterStep.OnHost {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int CHECK_COUNT = 3;
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -51,7 +46,7 @@ public record RunLegacyContainer(
         EngineApi engine = HostEngines.api(context, address);
         LegacySpec desired = LegacySpec.of(context.resolve(spec));
         LegacyContainerSpec containerSpec = LegacyContainerSpec.of(
-                role(), desired, AdvertiseAddress.resolve(context, address.host(), desired.advertiseAddr()));
+                role(), desired, AdvertiseAddress.resolve(context, host(), desired.advertiseAddr()));
         Optional<LegacyContainer> existing = LegacyContainer.find(engine, role(), context.outputs(address));
         List<String> differences =
                 existing.isEmpty() ? List.of() : findDifferences(context, engine, containerSpec, existing.get());

@@ -5,7 +5,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
@@ -29,11 +28,7 @@ public final class ForcedCluster {
     public static ObjectNode initRequest(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).toRequestBody();
-        new DocumentWriter(desired, document)
-                .texts("default_addr_pool", "DefaultAddrPool")
-                .number("subnet_size", "SubnetSize")
-                .number("data_path_port", "DataPathPort");
+        ObjectNode document = NodeAddresses.of(context, host, nodeSpec).toInitRequest(desired);
         document.put("ForceNewCluster", true);
         document.set("Spec", EngineJson.object());
         return document;

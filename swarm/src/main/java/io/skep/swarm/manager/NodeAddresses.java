@@ -5,6 +5,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,6 +57,16 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 .with(LISTEN, nodeSpec.get(LISTEN))
                 .with(ADVERTISE, nodeSpec.get(ADVERTISE))
                 .with(DATA_PATH, nodeSpec.get(DATA_PATH));
+    }
+
+    /** Returns a new body for {@code POST /swarm/init}, with the addresses and the swarm's settings that are fixed then. */
+    public ObjectNode toInitRequest(Entries swarmSpec) {
+        ObjectNode document = toRequestBody();
+        new DocumentWriter(swarmSpec, document)
+                .texts("default_addr_pool", "DefaultAddrPool")
+                .number("subnet_size", "SubnetSize")
+                .number("data_path_port", "DataPathPort");
+        return document;
     }
 
     /** Returns a new request body that contains the address fields for initializing or joining a swarm. */

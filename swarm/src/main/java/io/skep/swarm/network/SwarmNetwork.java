@@ -91,6 +91,13 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
         return json.path("Scope").asString("").equals("swarm");
     }
 
+    public List<String> subnets() {
+        return json.at("/IPAM/Config")
+                .valueStream()
+                .map(pool -> pool.path("Subnet").asString(""))
+                .toList();
+    }
+
     public boolean isIngress() {
         return json.path("Ingress").asBoolean(false);
     }

@@ -1,10 +1,10 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.node.membership.UnlockNode;
 
 /**
@@ -12,12 +12,7 @@ import io.skep.swarm.node.membership.UnlockNode;
  *
  * @param address the address of the node
  */
-public record AwaitManagerReturn(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record AwaitManagerReturn(Address address) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

@@ -2,12 +2,12 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.SwarmDirectory;
 
@@ -21,12 +21,7 @@ import io.skep.swarm.manager.SwarmDirectory;
 public record CopyRaft(
         Address address,
         Address host,
-        @JsonProperty("stamp") String timestamp) implements Step {
-
-    @Override
-    public Address target() {
-        return host;
-    }
+        @JsonProperty("stamp") String timestamp) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

@@ -1,11 +1,11 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
@@ -18,12 +18,7 @@ import java.util.Map;
  * @param address the manager's node
  * @param survivorId the node ID of the remaining manager, which a restored host takes from the host that was backed up
  */
-public record ExpelNode(Address address, String survivorId) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record ExpelNode(Address address, String survivorId) implements ClusterStep {
 
     @Override
     public String title() {

@@ -1,11 +1,11 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -16,12 +16,7 @@ import io.skep.swarm.manager.HostEngines;
  * @param host the host on which the swarm was restored
  * @param sha256 the checksum of the restored archive
  */
-public record FinishRestore(Address address, Address host, String sha256) implements Step {
-
-    @Override
-    public Address target() {
-        return host;
-    }
+public record FinishRestore(Address address, Address host, String sha256) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

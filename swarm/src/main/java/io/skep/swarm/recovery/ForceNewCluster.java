@@ -2,7 +2,6 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -11,6 +10,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
@@ -34,14 +34,9 @@ public record ForceNewCluster(
         @JsonProperty("id") String nodeId,
         Entries spec,
         @JsonProperty("node") Entries nodeSpec)
-        implements Step {
+        implements ClusterStep.OnHost {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
-    @Override
-    public Address target() {
-        return host;
-    }
 
     @Override
     public String title() {

@@ -2,13 +2,13 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.Quorum;
@@ -29,15 +29,10 @@ public record PackRaft(
         @JsonProperty("node") String nodeId,
         @JsonProperty("stamp") String timestamp,
         @JsonProperty("majority") String quorumPolicy)
-        implements Step {
+        implements ClusterStep.OnHost {
 
     static final String KEEP_QUORUM = "kept";
     static final String ALLOW_QUORUM_LOSS = "given up";
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -51,7 +46,7 @@ public record PackRaft(
             requireQuorumWithoutNode(Managers.execute(context, EngineApi::nodes));
         }
         CommandResult result =
-                context.connect(target()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
+                context.connect(host()).runDetached(context.stepId(), RaftCommands.pack(dataRoot), context::progress);
         RaftCommands.requireSuccess(
                 result,
                 address.label() + ": failed to archive the Raft log or to restart the engine. Command output: ");

@@ -2,12 +2,12 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.Optional;
 public record RemoveLostNodes(
         Address address,
         Address host,
-        @JsonProperty("which") String scope) implements Step {
+        @JsonProperty("which") String scope) implements ClusterStep.OnHost {
 
     /** Removes only managers. Workers reconnect to the manager they already know. */
     static final String MANAGERS = "managers";
@@ -33,11 +33,6 @@ public record RemoveLostNodes(
     static final String ALL = "all";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    @Override
-    public Address target() {
-        return host;
-    }
 
     @Override
     public String title() {

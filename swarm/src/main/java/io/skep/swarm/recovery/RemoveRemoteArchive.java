@@ -1,11 +1,11 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -13,12 +13,7 @@ import io.skep.swarm.manager.HostEngines;
  *
  * @param address the address of the node
  */
-public record RemoveRemoteArchive(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record RemoveRemoteArchive(Address address) implements ClusterStep.OnHost {
 
     @Override
     public String title() {
@@ -28,7 +23,7 @@ public record RemoveRemoteArchive(Address address) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String dataRoot = HostEngines.dataRoot(context, address);
-        CommandResult result = context.connect(target()).run(RaftCommands.removeArchive(dataRoot));
+        CommandResult result = context.connect(host()).run(RaftCommands.removeArchive(dataRoot));
         RaftCommands.requireSuccess(
                 result, address.label() + ": failed to remove " + RaftCommands.backupArchivePath(dataRoot) + ": ");
         return Entries.NONE;

@@ -1,12 +1,12 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeSpec;
@@ -19,15 +19,10 @@ import java.time.Duration;
  * @param address the node of the host on which the swarm was restored
  * @param spec that node's spec in the topology
  */
-public record ResetRestoredNode(Address address, Entries spec) implements Step {
+public record ResetRestoredNode(Address address, Entries spec) implements ClusterStep.OnHost {
 
     /** How long the manager gets to withdraw the tasks that the new labels no longer allow. */
     private static final Duration WITHDRAWAL_TIME = Duration.ofSeconds(2);
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -45,7 +40,7 @@ public record ResetRestoredNode(Address address, Entries spec) implements Step {
         });
         context.sleep(WITHDRAWAL_TIME);
         String dataRoot = engine.info().dataRoot();
-        CommandResult result = context.connect(target()).run(RaftCommands.allowContainers(dataRoot));
+        CommandResult result = context.connect(host()).run(RaftCommands.allowContainers(dataRoot));
         RaftCommands.requireSuccess(
                 result,
                 address.label() + " cannot create containers until `umount -l " + dataRoot

@@ -2,7 +2,6 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -10,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 
 /**
@@ -24,12 +24,7 @@ public record UnpackRaft(
         Address address,
         Address host,
         String sha256,
-        @JsonProperty("stamp") String timestamp) implements Step {
-
-    @Override
-    public Address target() {
-        return host;
-    }
+        @JsonProperty("stamp") String timestamp) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

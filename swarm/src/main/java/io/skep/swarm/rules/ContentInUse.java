@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public final class ContentInUse implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             if (!(context.change(service) instanceof Change.NoOp)) {
                 continue;
             }

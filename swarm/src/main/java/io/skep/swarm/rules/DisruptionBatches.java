@@ -7,8 +7,11 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.UpgradePolicy;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.rules.Ordering.StepRange;
@@ -42,12 +45,13 @@ public final class DisruptionBatches implements OrderRule {
         List<List<StepRange>> batches = new ArrayList<>();
         batches.add(disruptions.recoveries());
         for (String name : policy.canary()) {
-            removeMatching(remaining, node -> Canaries.matches(node, name))
-                    .forEach(canary -> batches.add(List.of(canary)));
+            removeMatching(remaining, node -> matches(node, name)).forEach(canary -> batches.add(List.of(canary)));
         }
         int batchSize = Math.toIntExact(policy.batch());
-        for (List<StepRange> workers :
-                split(removeMatching(remaining, node -> !Disruptions.isManager(context, node)), batchSize)) {
+        for (List<StepRange> workers : split(
+                removeMatching(
+                        remaining, node -> !NodeSpec.desired(context, node).isManager()),
+                batchSize)) {
             snapshotBeforeDraining(graph, workers);
             batches.add(workers);
         }
@@ -56,7 +60,7 @@ public final class DisruptionBatches implements OrderRule {
         batches.add(disruptions.removals());
         orderSequentially(
                 graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
-        return new Canaries(policy.canary()).validate(context);
+        return validateCanaries(context, policy.canary());
     }
 
     private static List<StepRange> removeMatching(Map<Address, StepRange> rangesByNode, Predicate<Address> filter) {
@@ -88,9 +92,42 @@ public final class DisruptionBatches implements OrderRule {
                 .filter(first -> !(first.step() instanceof DrainNode || first.step() instanceof RunHook))
                 .toList();
         for (StepRange range : batch) {
-            graph.steps(range.first().step().address()).stream()
+            graph.steps(range.address()).stream()
                     .filter(step -> step.step() instanceof DrainForUpgrade || step.step() instanceof DrainNode)
                     .forEach(drain -> snapshots.forEach(snapshot -> Ordering.order(graph, snapshot, drain)));
         }
+    }
+
+    /** Returns whether an entry of {@code upgrade.canary}, which is a name or an address, means the node. */
+    private static boolean matches(Address node, String name) {
+        return node.label().equals(name) || node.host().toString().equals(name);
+    }
+
+    /** Returns an error for each canary that matches no node of the swarm, or more than one. */
+    private static List<Diagnostic> validateCanaries(PlanContext context, List<String> names) {
+        String locationSuffix = context.location(Cluster.ADDRESS)
+                .map(location -> " (" + location + ")")
+                .orElse("");
+        List<Diagnostic> errors = new ArrayList<>();
+        for (String name : names) {
+            List<String> hosts = context.desiredAddresses(Kinds.NODE).stream()
+                    .filter(node -> matches(node, name))
+                    .map(node -> node.host().toString())
+                    .toList();
+            if (hosts.isEmpty()) {
+                errors.add(Diagnostic.error(
+                                "Unknown canary host",
+                                "upgrade.canary lists \"" + name + "\", but no host in the swarm has that name"
+                                        + locationSuffix + ".")
+                        .withHint("Use the name or address of a host that has a `swarm` block."));
+            } else if (hosts.size() > 1) {
+                errors.add(Diagnostic.error(
+                                "Ambiguous canary host",
+                                "upgrade.canary lists \"" + name + "\", which matches " + String.join(" and ", hosts)
+                                        + locationSuffix + ".")
+                        .withHint("Use the host's address as a string, such as " + hosts.getFirst() + "."));
+            }
+        }
+        return errors;
     }
 }

@@ -7,15 +7,14 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,7 +53,8 @@ record Disruptions(
                 hasReplacement = true;
             } else if (context.change(node) instanceof Change.Create) {
                 joining.add(node);
-            } else if (!isManager(context, node) && Ordering.hasUnmonitoredOutage(graph, context, node)) {
+            } else if (!NodeSpec.desired(context, node).isManager()
+                    && Ordering.hasUnmonitoredOutage(graph, context, node)) {
                 disruptions.addUndrained(graph, node);
             }
         }
@@ -74,12 +74,6 @@ record Disruptions(
         return disruptions;
     }
 
-    static boolean isManager(PlanContext context, Address node) {
-        return Values.textOf(context.spec(node).orElse(Entries.NONE), "role")
-                .filter("manager"::equals)
-                .isPresent();
-    }
-
     private void add(Address node, StepRange steps, boolean disruptive) {
         if (disruptive) {
             temporary.put(node, steps);
@@ -89,7 +83,7 @@ record Disruptions(
     }
 
     private void addUndrained(StepGraph graph, Address node) {
-        List<Node> steps = Stream.of("host", "engine")
+        List<Node> steps = Stream.of(Kinds.HOST, Kinds.ENGINE)
                 .flatMap(kind -> graph.steps(node.as(kind)).stream())
                 .toList();
         if (!steps.isEmpty()) {
@@ -99,7 +93,7 @@ record Disruptions(
 
     private static boolean isInService(PlanContext context, Address node) {
         return context.observed(node) instanceof Observed.Present present
-                && Values.boolOf(present.values(), "joined").orElse(true)
+                && ObservedNode.of(present.values()).joined()
                 && !(context.change(node.host()) instanceof Change.Create);
     }
 
@@ -107,7 +101,7 @@ record Disruptions(
     private static boolean wasLeftDrained(PlanContext context, Address node) {
         return context.isPending(node)
                 && context.observed(node) instanceof Observed.Present present
-                && Values.textOf(present.values(), "availability").equals(Optional.of("drain"));
+                && NodeSpec.of(present.values()).isDrained();
     }
 
     private static boolean wasCreationStarted(PlanContext context, Address host) {

@@ -6,11 +6,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.network.PlannedSubnets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +30,7 @@ public final class DistinctSubnets implements PlanCheck {
                             .forEach(candidate ->
                                     networkSubnets.add(new NetworkSubnet(network, candidate, subnets.explicit()))));
         }
-        networkSubnets.sort((first, other) -> first.subnet().compareTo(other.subnet()));
+        networkSubnets.sort(Comparator.comparing(NetworkSubnet::subnet, Cidr::compareTo));
         List<Diagnostic> diagnostics = new ArrayList<>();
         Optional<NetworkSubnet> widest = Optional.empty();
         for (NetworkSubnet candidate : networkSubnets) {
@@ -62,10 +61,9 @@ public final class DistinctSubnets implements PlanCheck {
      * another network that is created first.
      */
     private static List<Diagnostic> checkDefaultPools(PlanContext context, List<NetworkSubnet> networkSubnets) {
-        List<Cidr> pools =
-                Values.textsOf(context.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
-                        .flatMap(text -> Cidr.parse(text).stream())
-                        .toList();
+        List<Cidr> pools = SwarmSpec.desired(context).defaultAddrPool().stream()
+                .flatMap(text -> Cidr.parse(text).stream())
+                .toList();
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (NetworkSubnet candidate : networkSubnets) {
             for (Cidr pool : pools) {

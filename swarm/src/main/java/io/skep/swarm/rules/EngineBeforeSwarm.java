@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.InitSwarm;
 import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
@@ -21,8 +22,7 @@ public final class EngineBeforeSwarm implements OrderRule {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {
                 orderAfterEngine(graph, init.host(), node);
-                graph.steps().stream()
-                        .filter(step -> step.step() instanceof UnlockNode)
+                Ordering.stepsOf(graph, UnlockNode.class)
                         .forEach(unlock -> orderAfterEngine(graph, unlock.step().address(), unlock));
             }
         }
@@ -30,7 +30,7 @@ public final class EngineBeforeSwarm implements OrderRule {
     }
 
     private static void orderAfterEngine(StepGraph graph, Address host, StepGraph.Node later) {
-        for (String kind : List.of("host", "engine")) {
+        for (String kind : List.of(Kinds.HOST, Kinds.ENGINE)) {
             graph.steps(host.as(kind)).forEach(earlier -> Ordering.order(graph, earlier, later));
         }
     }

@@ -8,9 +8,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -61,15 +60,13 @@ public final class ForbidSwarmReplacement implements PlanCheck {
      */
     private static Optional<String> findRejoiningOnlyManager(PlanContext context) {
         List<Address> managers = context.desiredAddresses(Kinds.NODE).stream()
-                .filter(node -> context.spec(node)
-                                .filter(ForbidSwarmReplacement::isManager)
-                                .isPresent()
+                .filter(node -> NodeSpec.desired(context, node).isManager()
                         || (context.observed(node) instanceof Observed.Present observed
-                                && isManager(observed.values())))
+                                && NodeSpec.of(observed.values()).isManager()))
                 .toList();
         return managers.size() == 1
                         && context.change(managers.getFirst()) instanceof Change.Replace replace
-                        && isManager(replace.before())
+                        && NodeSpec.of(replace.before()).isManager()
                         && (replace.cause() == Change.Cause.REQUESTED
                                 || replace.cause() == Change.Cause.TRIGGERED
                                 || replace.differences().stream()
@@ -77,10 +74,6 @@ public final class ForbidSwarmReplacement implements PlanCheck {
                                                 difference -> difference.path().endsWith("_addr")))
                 ? Optional.of(context.describe(replace.address()))
                 : Optional.empty();
-    }
-
-    private static boolean isManager(Entries node) {
-        return Values.textOf(node, "role").filter("manager"::equals).isPresent();
     }
 
     private static Diagnostic cannotRejoinError(String node) {

@@ -4,16 +4,17 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps the manager quorum at every step. Managers are added one at a time and removed one at a time, and all additions
@@ -30,23 +31,17 @@ public final class KeepQuorum implements OrderRule {
         // A node that is already a manager but not in the state goes last, because its engine may have to wait for the
         // others.
         List<StepRange> additions = Ordering.additions(graph, addedManagers::contains).stream()
-                .sorted((left, right) -> Boolean.compare(
-                        reachableManagers.contains(left.first().step().address()),
-                        reachableManagers.contains(right.first().step().address())))
+                .sorted(Comparator.comparing(addition -> reachableManagers.contains(addition.address())))
                 // Removals wait only for the first step of a node that is already a manager, which adds the node to the
                 // state. A replaced manager is back only once it has its labels and availability.
                 .map(addition ->
-                        reachableManagers.contains(addition.first().step().address())
-                                        && !demotedManagers.contains(
-                                                addition.first().step().address())
+                        reachableManagers.contains(addition.address()) && !demotedManagers.contains(addition.address())
                                 ? new StepRange(addition.first(), addition.first())
                                 : addition)
                 .toList();
         // Unreachable managers are removed first because they count against the quorum. The sort is stable.
         List<StepRange> removals = Ordering.removals(graph, demotedManagers::contains).stream()
-                .sorted((left, right) -> Boolean.compare(
-                        PlannedQuorum.isReachable(context, left.first().step().address()),
-                        PlannedQuorum.isReachable(context, right.first().step().address())))
+                .sorted(Comparator.comparing(removal -> PlannedQuorum.isReachable(context, removal.address())))
                 .toList();
         Ordering.chain(graph, removals);
         Ordering.chain(graph, additions);
@@ -55,20 +50,16 @@ public final class KeepQuorum implements OrderRule {
         Ordering.order(
                 graph,
                 Ordering.ranges(
-                        graph,
-                        "node",
-                        step -> step instanceof UnlockNode && !reachableManagers.contains(step.address())),
+                        graph, step -> step instanceof UnlockNode && !reachableManagers.contains(step.address())),
                 removals);
         return checkManagerCount(context);
     }
 
     private static List<Diagnostic> checkManagerCount(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
-        long managers = countManagers(context);
-        boolean needsSwarm = !context.desiredAddresses(Kinds.NODE).isEmpty()
-                || !context.desiredAddresses(Kinds.SERVICE).isEmpty()
-                || !context.desiredAddresses(Kinds.NETWORK).isEmpty()
-                || !context.desiredAddresses(Kinds.SWARM).isEmpty();
+        int managers = NodeSpec.desiredManagers(context).size();
+        boolean needsSwarm = Stream.of(Kinds.NODE, Kinds.SERVICE, Kinds.NETWORK, Kinds.SWARM)
+                .anyMatch(kind -> !context.desiredAddresses(kind).isEmpty());
         if (needsSwarm && managers == 0) {
             diagnostics.add(Diagnostic.error(
                             "The swarm has no manager",
@@ -76,24 +67,12 @@ public final class KeepQuorum implements OrderRule {
                     .withHint("Add swarm { role = \"manager\" } to a host block."));
         }
         if (managers > 0 && managers % 2 == 0) {
-            diagnostics.add(new Diagnostic(
-                    Severity.WARNING,
-                    "Even number of managers",
-                    "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1)
-                            + ", the same as with " + (managers - 1) + ".",
-                    null,
-                    List.of(),
-                    "Use " + (managers - 1) + " or " + (managers + 1) + " managers."));
+            diagnostics.add(Diagnostic.warning(
+                            "Even number of managers",
+                            "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1)
+                                    + ", the same as with " + (managers - 1) + ".")
+                    .withHint("Use " + (managers - 1) + " or " + (managers + 1) + " managers."));
         }
         return diagnostics;
-    }
-
-    private static long countManagers(PlanContext context) {
-        return context.desiredAddresses(Kinds.NODE).stream()
-                .filter(node -> context.spec(node)
-                        .flatMap(spec -> Values.textOf(spec, "role"))
-                        .filter("manager"::equals)
-                        .isPresent())
-                .count();
     }
 }

@@ -10,11 +10,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.InitSwarm;
+import io.skep.swarm.legacy.LegacyOutputs;
 import io.skep.swarm.legacy.LegacyRole;
+import io.skep.swarm.legacy.LegacySpec;
 import io.skep.swarm.legacy.LegacyType;
 import io.skep.swarm.legacy.RemoveLegacyContainer;
+import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.node.membership.JoinNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +63,9 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     private static List<Diagnostic> checkRemoteAccess(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (Address legacy : context.desiredAddresses(LegacyType.KIND)) {
-            boolean tls = context.spec(legacy)
-                    .flatMap(spec -> Values.boolOf(spec, "tls"))
-                    .orElse(true);
-            boolean engineHasTls = context.spec(legacy.engine())
-                    .filter(spec -> spec.get("tls") instanceof Entries)
-                    .isPresent();
+            boolean tls =
+                    LegacySpec.of(context.spec(legacy).orElse(Entries.NONE)).tls();
+            boolean engineHasTls = desiredEngine(context, legacy).tls() instanceof Entries;
             if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
                 diagnostics.add(Diagnostic.error(
                                 "Engine is not configured for remote access",
@@ -83,6 +82,10 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         return diagnostics;
     }
 
+    private static NodeEngine desiredEngine(PlanContext context, Address member) {
+        return NodeEngine.of(context.spec(member.engine()).orElse(Entries.NONE));
+    }
+
     private static List<Node> removalSteps(StepGraph graph, LegacyRole role) {
         return graph.steps().stream()
                 .filter(node -> node.step() instanceof RemoveLegacyContainer removal && removal.role() == role)
@@ -93,9 +96,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (Address node : context.desiredAddresses(Kinds.NODE)) {
             Address engine = node.engine();
-            Entries options = context.spec(engine)
-                    .map(spec -> Values.entriesOf(spec, "options"))
-                    .orElse(Entries.NONE);
+            Entries options = desiredEngine(context, node).options();
             List<String> configuredOptions = STORE_OPTIONS.stream()
                     .filter(name -> options.entries().containsKey(name))
                     .toList();
@@ -121,7 +122,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
 
     private static Optional<String> observedClusterStore(PlanContext context, Address node) {
         return context.observed(node.as(LegacyType.KIND)) instanceof Observed.Present(Entries _, Entries outputs)
-                ? Values.textOf(outputs, "cluster_store").filter(store -> !store.isEmpty())
+                ? Optional.of(LegacyOutputs.of(outputs).clusterStore()).filter(store -> !store.isEmpty())
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,11 +22,11 @@ public final class NetworkNameWarning implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        SortedSet<Address> managedNetworks = context.desiredAddresses("network");
+        SortedSet<Address> managedNetworks = context.desiredAddresses(Kinds.NETWORK);
         List<String> managedNames =
                 managedNetworks.stream().map(ObjectNames::dockerName).toList();
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             List<Address> attached = context.observed(service) instanceof Observed.Present present
                     ? ServiceSpec.of(present.values()).networks()
                     : List.of();

@@ -4,8 +4,8 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class NetworkReplacementWarning implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address network : context.desiredAddresses("network")) {
+        for (Address network : context.desiredAddresses(Kinds.NETWORK)) {
             if (context.change(network) instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
                 warning(context, replace).ifPresent(warnings::add);
             }
@@ -31,7 +31,7 @@ public final class NetworkReplacementWarning implements PlanCheck {
     }
 
     private static Optional<Diagnostic> warning(PlanContext context, Change.Replace replace) {
-        String stoppedServices = context.desiredAddresses("service").stream()
+        String stoppedServices = context.desiredAddresses(Kinds.SERVICE).stream()
                 .filter(service -> context.change(service) instanceof Change.Replace)
                 .filter(service -> context.spec(service).stream()
                         .anyMatch(spec -> ServiceSpec.of(spec).networks().contains(replace.address())))
@@ -44,12 +44,8 @@ public final class NetworkReplacementWarning implements PlanCheck {
         }
         String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + reason.get()
                 + ". These services stop in the meantime: " + stoppedServices + ".";
-        return Optional.of(new Diagnostic(
-                Severity.WARNING,
-                "Network replacement stops services",
-                detail,
-                null,
-                List.of(),
-                "Use a different subnet, or none, to move the services to the new network without downtime."));
+        return Optional.of(Diagnostic.warning("Network replacement stops services", detail)
+                .withHint(
+                        "Use a different subnet, or none, to move the services to the new network without downtime."));
     }
 }

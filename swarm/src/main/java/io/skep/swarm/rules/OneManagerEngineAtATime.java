@@ -8,9 +8,9 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.SnapshotServices;
 import io.skep.swarm.node.membership.CheckUnlockKey;
 import io.skep.swarm.node.membership.DemoteNode;
@@ -18,6 +18,7 @@ import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.rules.Ordering.StepRange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,13 +40,12 @@ public final class OneManagerEngineAtATime implements OrderRule {
         List<StepRange> engines = graph.steps().stream()
                 .map(step -> step.step().address().node())
                 .distinct()
-                .filter(node -> isManager(context, node))
+                .filter(node -> NodeSpec.desired(context, node).isManager())
                 .sorted()
                 .map(node -> disruptiveSteps(graph, context, node))
                 .filter(steps -> !steps.isEmpty())
                 .map(steps -> outageRange(graph, steps))
-                .sorted((left, right) ->
-                        Boolean.compare(isInitialManager(context, left), isInitialManager(context, right)))
+                .sorted(Comparator.comparing(engine -> isInitialManager(context, engine)))
                 .toList();
         Set<Address> demotedManagers = Ordering.addressesWith(graph, DemoteNode.class);
         PlannedQuorum currentQuorum = PlannedQuorum.observed(graph, context);
@@ -115,7 +115,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
 
     /** Returns the host and engine steps that may take this manager offline. */
     private static List<Node> disruptiveSteps(StepGraph graph, PlanContext context, Address node) {
-        return Stream.of("host", "engine")
+        return Stream.of(Kinds.HOST, Kinds.ENGINE)
                 .map(node::as)
                 .filter(resource -> mayDisruptManager(graph, context, resource))
                 .flatMap(resource -> graph.steps(resource).stream())
@@ -154,7 +154,6 @@ public final class OneManagerEngineAtATime implements OrderRule {
     private static void unlockFirst(StepGraph graph, PlannedQuorum currentQuorum, List<StepRange> engines) {
         List<StepRange> locked = Ordering.ranges(
                 graph,
-                "node",
                 step -> step instanceof UnlockNode
                         && currentQuorum.managers().contains(step.address())
                         && !currentQuorum.reachable().contains(step.address()));
@@ -167,7 +166,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
         TreeSet<Address> removed = new TreeSet<>();
         removals.stream()
                 .filter(removal -> graph.comesAfter(engine.first(), removal.last()))
-                .forEach(removal -> removed.add(removal.first().step().address()));
+                .forEach(removal -> removed.add(removal.address()));
         return quorum.atStartOf(graph, engine.first()).without(removed);
     }
 
@@ -198,7 +197,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     private static Address nodeOf(StepRange engine) {
-        return engine.first().step().address().node();
+        return engine.address().node();
     }
 
     private static boolean isNeededForQuorum(PlannedQuorum quorum, Address node) {
@@ -231,13 +230,6 @@ public final class OneManagerEngineAtATime implements OrderRule {
                                         + Autolock.KEY_VARIABLE
                                         + " is set to the output of `docker swarm unlock-key -q` on that host."
                                 : "Use three managers to keep the swarm available during a restart.");
-    }
-
-    private static boolean isManager(PlanContext context, Address node) {
-        return context.spec(node)
-                .flatMap(spec -> Values.textOf(spec, "role"))
-                .filter("manager"::equals)
-                .isPresent();
     }
 
     private static boolean mayDisruptManager(StepGraph graph, PlanContext context, Address resource) {

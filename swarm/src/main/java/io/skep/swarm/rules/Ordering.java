@@ -8,7 +8,8 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.Kinds;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainNode;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
@@ -35,7 +36,11 @@ final class Ordering {
     private Ordering() {}
 
     /** A range of related steps of one resource, from the first to the last. */
-    record StepRange(Node first, Node last) {}
+    record StepRange(Node first, Node last) {
+        Address address() {
+            return first.step().address();
+        }
+    }
 
     /** Makes {@code later} depend on {@code earlier}, unless the graph already orders them the other way. */
     static void order(StepGraph graph, Node earlier, Node later) {
@@ -82,12 +87,12 @@ final class Ordering {
         return ranges(graph, nodeFilter, Ordering::isRemovalStep);
     }
 
-    /** Returns, for each resource of the given kind, the range of its steps that match the filter. */
-    static List<StepRange> ranges(StepGraph graph, String kind, Predicate<Step> stepFilter) {
+    /** Returns, for each node, the range of its steps that match the filter. */
+    static List<StepRange> ranges(StepGraph graph, Predicate<Step> stepFilter) {
         SortedMap<Address, StepRange> ranges = new TreeMap<>();
         for (Node node : graph.steps()) {
             Address address = node.step().address();
-            if (address.kind().equals(kind) && stepFilter.test(node.step())) {
+            if (address.is(Kinds.NODE) && stepFilter.test(node.step())) {
                 ranges.merge(
                         address, new StepRange(node, node), (existing, _) -> new StepRange(existing.first(), node));
             }
@@ -95,12 +100,16 @@ final class Ordering {
         return List.copyOf(ranges.values());
     }
 
+    static List<Node> stepsOf(StepGraph graph, Class<? extends Step> stepType) {
+        return graph.steps().stream()
+                .filter(node -> stepType.isInstance(node.step()))
+                .toList();
+    }
+
     /** Returns the addresses of the resources that have a step of the given type. */
     static SortedSet<Address> addressesWith(StepGraph graph, Class<? extends Step> stepType) {
         TreeSet<Address> addresses = new TreeSet<>();
-        graph.steps().stream()
-                .filter(node -> stepType.isInstance(node.step()))
-                .forEach(node -> addresses.add(node.step().address()));
+        stepsOf(graph, stepType).forEach(node -> addresses.add(node.step().address()));
         return addresses;
     }
 
@@ -111,9 +120,7 @@ final class Ordering {
             Step step = node.step();
             boolean manager = step instanceof PromoteNode
                     || (step instanceof JoinNode join
-                            && Values.textOf(join.spec(), "role")
-                                    .filter("manager"::equals)
-                                    .isPresent());
+                            && NodeSpec.of(join.spec()).isManager());
             if (manager) {
                 managers.add(step.address());
             }
@@ -158,7 +165,7 @@ final class Ordering {
     }
 
     private static List<StepRange> ranges(StepGraph graph, Predicate<Address> nodeFilter, Predicate<Step> stepFilter) {
-        return ranges(graph, "node", step -> nodeFilter.test(step.address()) && stepFilter.test(step));
+        return ranges(graph, step -> nodeFilter.test(step.address()) && stepFilter.test(step));
     }
 
     private static boolean isRemovalStep(Step step) {

@@ -6,10 +6,10 @@ import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,9 +26,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
         TreeSet<Address> managers = new TreeSet<>(context.desiredAddresses(Kinds.NODE));
         managers.addAll(Ordering.addressesWith(graph, DemoteNode.class));
         managers.removeIf(node -> !(context.observed(node) instanceof Observed.Present observed
-                && Values.textOf(observed.values(), "role")
-                        .filter("manager"::equals)
-                        .isPresent()));
+                && NodeSpec.of(observed.values()).isManager()));
         TreeSet<Address> reachable = new TreeSet<>(managers);
         reachable.removeIf(node -> !isReachable(context, node));
         return new PlannedQuorum(managers, reachable);
@@ -38,8 +36,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> reachable) {
     static boolean isReachable(PlanContext context, Address node) {
         return context.observed(node.host()) instanceof Observed.Present
                 && context.observed(node) instanceof Observed.Present observed
-                && !Values.boolOf(observed.values(), "joined").equals(Optional.of(false))
-                && !Values.boolOf(observed.values(), "locked").equals(Optional.of(true));
+                && ObservedNode.of(observed.values()).isWorking();
     }
 
     /** Returns the quorum after the given managers are added. */

@@ -9,12 +9,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.network.CreateNetwork;
+import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.RemoveService;
+import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -75,17 +75,11 @@ public final class ProtectIngress implements OrderRule {
     }
 
     static boolean isIngress(Entries network) {
-        return Values.boolOf(network, "ingress").orElse(false);
+        return NetworkSpec.of(network).ingress();
     }
 
     static boolean publishesThroughIngress(Entries service) {
-        for (Value port : Values.itemsOf(service, "port")) {
-            if (port instanceof Entries entries
-                    && Values.textOf(entries, "mode").orElse("ingress").equals("ingress")) {
-                return true;
-            }
-        }
-        return false;
+        return !ServiceSpec.of(service).ingressPorts().isEmpty();
     }
 
     private static Diagnostic ingressInUseError(Address network, Address service) {

@@ -9,9 +9,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.EngineOutage;
@@ -28,9 +29,7 @@ public final class RequireManagerUnlock implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        boolean autolockConfigured = context.spec(Cluster.ADDRESS)
-                .flatMap(swarm -> Values.boolOf(swarm, Autolock.SETTING))
-                .isPresent();
+        boolean autolockConfigured = SwarmSpec.desired(context).autolock().isPresent();
         if (!Autolock.isEnabled(context) && !(autolockConfigured && Autolock.mayBeEnabled(context))) {
             return List.of();
         }
@@ -64,15 +63,12 @@ public final class RequireManagerUnlock implements OrderRule {
 
     private static boolean mayBeManager(PlanContext context, Address node) {
         return switch (context.observed(node)) {
-            case Observed.Present(Entries values, Entries _) -> isManager(values);
+            case Observed.Present(Entries values, Entries _) ->
+                NodeSpec.of(values).isManager();
             case Observed.Unreachable _ ->
-                context.spec(node).filter(RequireManagerUnlock::isManager).isPresent()
+                NodeSpec.desired(context, node).isManager()
                         || Cluster.initializedOn(context).equals(Optional.of(node.host()));
             case Observed.Absent _, Observed.Foreign _ -> false;
         };
-    }
-
-    private static boolean isManager(Entries node) {
-        return Values.textOf(node, "role").equals(Optional.of("manager"));
     }
 }

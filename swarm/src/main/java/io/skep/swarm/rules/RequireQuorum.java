@@ -7,10 +7,9 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,12 +26,8 @@ public final class RequireQuorum implements OrderRule {
                 || graph.steps().isEmpty()) {
             return List.of();
         }
-        List<Address> managers = context.desiredAddresses(Kinds.NODE).stream()
+        List<Address> managers = NodeSpec.desiredManagers(context).stream()
                 .filter(node -> context.observed(node) instanceof Observed.Unreachable)
-                .filter(node -> context.spec(node)
-                        .flatMap(spec -> Values.textOf(spec, "role"))
-                        .filter("manager"::equals)
-                        .isPresent())
                 .toList();
         List<Address> lost = managers.stream()
                 .filter(node -> context.observed(node.host()) instanceof Observed.Absent

@@ -8,7 +8,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.UpdateSwarm;
-import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.rules.Ordering.StepRange;
@@ -26,9 +25,7 @@ public final class SettingsAfterNodes implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        graph.steps(Cluster.ADDRESS).stream()
-                .filter(step -> step.step() instanceof UpdateSwarm)
-                .forEach(update -> orderUpdate(graph, context, update));
+        Ordering.stepsOf(graph, UpdateSwarm.class).forEach(update -> orderUpdate(graph, context, update));
         return List.of();
     }
 

@@ -4,8 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.impact.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 public final class StartFirstNeedsCapacity implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        List<Change.Update> updates = context.desiredAddresses("service").stream()
+        List<Change.Update> updates = context.desiredAddresses(Kinds.SERVICE).stream()
                 .flatMap(service ->
                         context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())
                 .filter(StartFirstNeedsCapacity::replacesTasksStartFirst)
@@ -38,15 +37,12 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
     }
 
     private static boolean replacesTasksStartFirst(Change.Update update) {
-        return Values.textOf(Values.entriesOf(update.after(), "update"), "order")
-                        .filter("start-first"::equals)
-                        .isPresent()
-                && ServiceUpdate.replacesTasks(update);
+        return ServiceSpec.of(update.after()).update().startsFirst() && ServiceUpdate.replacesTasks(update);
     }
 
     private static Optional<Diagnostic> warning(PlanContext context, PlannedSwarm swarm, Change.Update update) {
-        Entries spec = update.after();
-        Placement placement = swarm.placementOf(ServiceSpec.of(spec));
+        ServiceSpec spec = ServiceSpec.of(update.after());
+        Placement placement = swarm.placementOf(spec);
         boolean reusesHostPort =
                 placement.claim().sharesPortWith(Placement.of(update.before()).claim());
         // A new task can start beside an old one that holds other ports.
@@ -55,9 +51,8 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
                 : new TaskClaim(placement.claim().nanoCpus(), placement.claim().memoryBytes(), Set.of());
         List<Long> capacities = swarm.capacities(
                 new Placement(placement.constraints(), placement.platforms(), placement.maxPerNode(), claim));
-        boolean global = ServiceSpec.of(spec).mode().isGlobal();
-        long tasks =
-                global ? capacities.size() : Values.longOf(spec, "replicas").orElse(1L);
+        boolean global = spec.mode().isGlobal();
+        long tasks = global ? capacities.size() : spec.replicas();
         if (tasks == 0
                 || capacities.isEmpty()
                 || tasks < capacities.stream().mapToLong(Long::longValue).sum()) {

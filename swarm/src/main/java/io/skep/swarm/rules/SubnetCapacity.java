@@ -4,9 +4,9 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.network.PlannedSubnets;
 import io.skep.swarm.service.placement.AddressDemand;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -22,15 +22,14 @@ import java.util.TreeMap;
  */
 public final class SubnetCapacity implements PlanCheck {
 
-    private static final long DEFAULT_PREFIX_LENGTH = 24;
     private static final int MAX_PREFIX_LENGTH = 30;
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        long nodes = context.desiredAddresses("node").size();
+        long nodes = context.desiredAddresses(Kinds.NODE).size();
         Map<Address, AddressDemand> demandByNetwork = new TreeMap<>();
         List<AddressDemand> ingressDemands = new ArrayList<>();
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             Entries spec = context.spec(service).orElse(Entries.NONE);
             AddressDemand serviceDemand = AddressDemand.of(spec, nodes);
             ServiceSpec.of(spec)
@@ -57,7 +56,7 @@ public final class SubnetCapacity implements PlanCheck {
      * size is only an assumption, so the result is at most a warning.
      */
     private static Optional<Diagnostic> checkIngress(PlanContext context, AddressDemand demand, long nodes) {
-        Optional<Address> ingressNetwork = context.desiredAddresses("network").stream()
+        Optional<Address> ingressNetwork = context.desiredAddresses(Kinds.NETWORK).stream()
                 .filter(network ->
                         context.spec(network).filter(ProtectIngress::isIngress).isPresent())
                 .findFirst();
@@ -74,8 +73,7 @@ public final class SubnetCapacity implements PlanCheck {
 
     private static Optional<Diagnostic> checkCapacity(
             PlanContext context, String network, PlannedSubnets subnets, AddressDemand demand, long loadBalancers) {
-        long prefixLength = Values.longOf(context.spec(Cluster.ADDRESS).orElse(Entries.NONE), "subnet_size")
-                .orElse(DEFAULT_PREFIX_LENGTH);
+        long prefixLength = SwarmSpec.desired(context).subnetSize();
         boolean subnetKnown = subnets.usableAddresses() > 0;
         if (!subnetKnown && !subnets.subnets().isEmpty()) {
             return Optional.empty(); // An IPv6 subnet is always large enough.

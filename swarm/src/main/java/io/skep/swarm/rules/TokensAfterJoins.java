@@ -14,14 +14,8 @@ public final class TokensAfterJoins implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        for (Node rotation : graph.steps()) {
-            if (rotation.step() instanceof RotateJoinTokens) {
-                for (Node join : graph.steps()) {
-                    if (join.step() instanceof JoinNode) {
-                        Ordering.order(graph, join, rotation);
-                    }
-                }
-            }
+        for (Node rotation : Ordering.stepsOf(graph, RotateJoinTokens.class)) {
+            Ordering.stepsOf(graph, JoinNode.class).forEach(join -> Ordering.order(graph, join, rotation));
         }
         return List.of();
     }

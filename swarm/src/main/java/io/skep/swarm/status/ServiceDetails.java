@@ -5,10 +5,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.TaskClaim;
@@ -32,9 +32,7 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
     /** Reads all services, by name. */
     static Map<String, ServiceDetails> readAll(EngineReader manager) throws RemoteException, InterruptedException {
         Map<String, String> networks = new HashMap<>();
-        manager.list(ApiPath.to("/networks"))
-                .forEach(network -> networks.put(
-                        network.path("Id").asString(""), network.path("Name").asString("")));
+        SwarmNetwork.list(manager).forEach(network -> networks.put(network.id(), network.name()));
         List<NodeView> nodes = manager.nodes();
         Map<Boolean, List<SwarmTask>> tasks = SwarmTask.list(manager).stream()
                 .filter(task -> Set.of("ready", "running", "complete").contains(task.desiredState()))

@@ -3,17 +3,15 @@ package io.skep.swarm.status;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.network.SwarmNetwork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The address usage of one subnet of a network.
@@ -28,23 +26,17 @@ public record SubnetUsage(String network, String subnet, long used, long capacit
     }
 
     /** Computes how full each IPv4 subnet in the swarm is, from the addresses assigned to services and tasks. */
-    static List<SubnetUsage> count(List<ObjectNode> networks, List<SwarmService> services, List<SwarmTask> tasks) {
+    static List<SubnetUsage> count(List<SwarmNetwork> networks, List<SwarmService> services, List<SwarmTask> tasks) {
         List<SubnetUsage> usages = new ArrayList<>();
-        for (ObjectNode network : networks) {
-            if (!network.path("Scope").asString("").equals("swarm")) {
-                continue;
-            }
-            String id = network.path("Id").asString("");
-            for (JsonNode pool : network.path("IPAM").path("Config")) {
-                String subnet = pool.path("Subnet").asString("");
-                Optional<Cidr> cidr = Cidr.parse(subnet).filter(parsed -> !parsed.isIpv6());
-                if (cidr.isPresent()) {
-                    usages.add(new SubnetUsage(
-                            network.path("Name").asString(""),
-                            subnet,
-                            countUsedAddresses(id, cidr.get(), services, tasks),
-                            usableAddresses(cidr.get())));
-                }
+        for (SwarmNetwork network : networks) {
+            for (String subnet : network.isSwarmScoped() ? network.subnets() : List.<String>of()) {
+                Cidr.parse(subnet)
+                        .filter(cidr -> !cidr.isIpv6())
+                        .ifPresent(cidr -> usages.add(new SubnetUsage(
+                                network.name(),
+                                subnet,
+                                countUsedAddresses(network.id(), cidr, services, tasks),
+                                usableAddresses(cidr))));
             }
         }
         usages.sort(Comparator.comparing(SubnetUsage::network).thenComparing(SubnetUsage::subnet));

@@ -13,6 +13,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.service.ServiceType;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ public final class SwarmStatusReader {
         List<SwarmService> services =
                 lists.get(1).stream().map(SwarmService::new).toList();
         List<SwarmTask> tasks = lists.get(2).stream().map(SwarmTask::new).toList();
-        List<ObjectNode> networks = lists.get(3);
+        List<SwarmNetwork> networks =
+                lists.get(3).stream().map(SwarmNetwork::new).toList();
         return new SwarmStatus(
                 reached.membership().clusterId(),
                 manager.host(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.network.SwarmNetwork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ class StatusCalculationsTest {
     private static List<SubnetUsage> usage(
             List<ObjectNode> networks, List<ObjectNode> services, List<ObjectNode> tasks) {
         return SubnetUsage.count(
-                networks,
+                networks.stream().map(SwarmNetwork::new).toList(),
                 services.stream().map(SwarmService::new).toList(),
                 tasks.stream().map(SwarmTask::new).toList());
     }

@@ -6,6 +6,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
     }
 
     private boolean isManager(HostHealth host) {
-        return inputs.storedOutput(host.address().node(), "role").equals(Optional.of(NodeDocument.MANAGER));
+        return inputs.storedOutput(host.address().node(), "role").equals(Optional.of(NodeSpec.MANAGER));
     }
 
     private boolean managesAutolock(HostHealth host) {

@@ -1,11 +1,11 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
@@ -17,14 +17,9 @@ import java.util.Optional;
  * Sets a node's availability to active and waits until the managers report it as ready. Also removes any surge tasks
  * that an interrupted drain left behind.
  */
-public record ActivateNode(Address address) implements Step {
+public record ActivateNode(Address address) implements ClusterStep {
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

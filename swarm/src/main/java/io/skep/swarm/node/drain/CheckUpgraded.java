@@ -1,7 +1,6 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -11,6 +10,7 @@ import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.node.membership.NetworkAgent;
@@ -32,16 +32,11 @@ import java.util.Optional;
  *
  * @param observe how long to wait before checking a second time, such as {@code 10s}; empty to check only once
  */
-public record CheckUpgraded(Address address, String observe) implements Step {
+public record CheckUpgraded(Address address, String observe) implements ClusterStep {
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
     private static final String ADVICE =
             ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back";
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

@@ -1,12 +1,12 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.NodeDocument;
@@ -22,12 +22,7 @@ import java.util.Optional;
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  */
-public record DrainForUpgrade(Address address, String surge) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record DrainForUpgrade(Address address, String surge) implements ClusterStep {
 
     @Override
     public String title() {

@@ -2,13 +2,13 @@ package io.skep.swarm.node.drain;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.ManualDrain;
@@ -30,15 +30,10 @@ import java.util.stream.Collectors;
 public record DrainManually(
         Address address,
         String surge,
-        @JsonProperty("homeless") String onUnschedulable) implements Step {
+        @JsonProperty("homeless") String onUnschedulable) implements ClusterStep {
 
     static final String REFUSED = "refused";
     static final String ACCEPTED = "accepted";
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

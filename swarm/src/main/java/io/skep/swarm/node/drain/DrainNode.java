@@ -1,13 +1,13 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -20,14 +20,9 @@ import java.util.Set;
  * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
  * node is not drained.
  */
-public record DrainNode(Address address) implements Step {
+public record DrainNode(Address address) implements ClusterStep {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

@@ -1,13 +1,13 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.NodeDocument;
@@ -25,18 +25,13 @@ import java.util.TreeSet;
  * snapshot and left the node drained, that snapshot is kept, because the services may now be missing the tasks that the
  * drain stopped. Changes nothing in the swarm.
  */
-public record SnapshotServices(Address address) implements Step {
+public record SnapshotServices(Address address) implements ClusterStep {
 
     /**
      * The desired states of a task that is supposed to run. A replacement task stays ready during the restart delay
      * after a failure.
      */
     private static final Set<String> ACTIVE_DESIRED_STATES = Set.of("running", "ready");
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

@@ -2,12 +2,12 @@ package io.skep.swarm.node.membership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.ManualDrain;
@@ -25,14 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record ApplyNodeSettings(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removedLabels) implements Step {
+        @JsonProperty("dropped") Entries removedLabels) implements ClusterStep {
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

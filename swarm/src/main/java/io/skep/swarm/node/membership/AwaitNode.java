@@ -1,21 +1,16 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 
 /**
  * Waits until both a restarted host and the managers report that the node is back in the swarm. Unlocks the node if it
  * is locked.
  */
-public record AwaitNode(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record AwaitNode(Address address) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

@@ -1,10 +1,10 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 
@@ -12,12 +12,7 @@ import io.skep.swarm.node.model.Quorum;
  * Checks that the other managers have a quorum before a manager's host is shut down. Another manager may have become
  * unreachable since the shutdown was planned. Changes nothing.
  */
-public record CheckQuorum(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record CheckQuorum(Address address) implements ClusterStep {
 
     @Override
     public String title() {

@@ -1,12 +1,12 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
@@ -17,12 +17,7 @@ import java.util.Optional;
  * other manager could provide the key afterward, so the swarm would be lost. Keeping the key in memory is not enough,
  * because this process may be killed. Changes nothing.
  */
-public record CheckUnlockKey(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record CheckUnlockKey(Address address) implements ClusterStep {
 
     @Override
     public String title() {

@@ -2,12 +2,12 @@ package io.skep.swarm.node.membership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
@@ -22,7 +22,7 @@ import java.util.Optional;
  *     manager, which then leaves without being demoted.
  */
 public record DemoteNode(
-        Address address, @JsonProperty("swarm") String swarmFate) implements Step {
+        Address address, @JsonProperty("swarm") String swarmFate) implements ClusterStep {
 
     /** The plan keeps the swarm. */
     public static final String SWARM_STAYS = "stays";
@@ -31,11 +31,6 @@ public record DemoteNode(
     public static final String SWARM_ENDS = "ends";
 
     private static final Duration DEMOTION_TIMEOUT = Duration.ofMinutes(2);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

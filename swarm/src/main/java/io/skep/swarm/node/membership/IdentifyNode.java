@@ -1,11 +1,11 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
@@ -15,12 +15,7 @@ import io.skep.swarm.node.model.NodeDocument;
  *
  * @param address the address of the node, whose host is a manager that has a leader
  */
-public record IdentifyNode(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record IdentifyNode(Address address) implements ClusterStep.OnHost {
 
     @Override
     public String title() {

@@ -1,7 +1,6 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
@@ -10,6 +9,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -29,14 +29,9 @@ import java.util.Optional;
  * Joins a host to the swarm unless it is already a member. The join token is fetched from a manager and used only in
  * the join request. It is never stored or logged.
  */
-public record JoinNode(Address address, Entries spec) implements Step {
+public record JoinNode(Address address, Entries spec) implements ClusterStep.OnHost {
 
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(90);
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -65,7 +60,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         for (StaleAddress stale : staleAddresses) {
             context.progress(stale.node().label() + " advertises its previous address " + stale.advertised()
                     + ". Redirecting " + address.label() + " to " + stale.current());
-            AddressRedirect.add(context.connect(address.host()), stale);
+            AddressRedirect.add(context.connect(host()), stale);
         }
         if (before.isInactive()) {
             join(context, engine);
@@ -81,14 +76,14 @@ public record JoinNode(Address address, Entries spec) implements Step {
         // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
         // redirects were added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
-            AddressRedirect.removeAll(context.connect(address.host()));
+            AddressRedirect.removeAll(context.connect(host()));
         }
         return outputs;
     }
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
 
-        NodeAddresses addresses = NodeAddresses.of(context, address.host(), spec);
+        NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
         String availability = NodeSpec.of(context.resolve(spec)).availability();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());

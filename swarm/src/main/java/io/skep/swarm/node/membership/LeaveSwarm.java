@@ -3,7 +3,6 @@ package io.skep.swarm.node.membership;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,6 +10,7 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -30,14 +30,9 @@ import java.util.Optional;
  * @param swarmFate whether the swarm stays or ends, as in {@link DemoteNode}
  */
 public record LeaveSwarm(
-        Address address, @JsonProperty("swarm") String swarmFate) implements Step {
+        Address address, @JsonProperty("swarm") String swarmFate) implements ClusterStep.OnHost {
 
     private static final Duration DEMOTION_TIMEOUT = Duration.ofSeconds(60);
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -46,7 +41,7 @@ public record LeaveSwarm(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Optional<Membership> before = Membership.beforeLeaving(context, target());
+        Optional<Membership> before = Membership.beforeLeaving(context, host());
         if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
         }

@@ -1,11 +1,11 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
@@ -13,14 +13,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Promotes a ready worker to a manager, and waits until the other managers report it as reachable. */
-public record PromoteNode(Address address) implements Step {
+public record PromoteNode(Address address) implements ClusterStep {
 
     private static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(2);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

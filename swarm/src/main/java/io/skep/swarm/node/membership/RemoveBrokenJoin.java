@@ -2,7 +2,6 @@ package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -11,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
@@ -25,12 +25,7 @@ import java.util.Set;
  * state. If a new leader does not know yet whether the node is down, the step waits. The step is planned only after an
  * interrupted join.
  */
-public record RemoveBrokenJoin(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
 
     @Override
     public String title() {
@@ -42,7 +37,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
         if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
-        String currentNodeId = context.observed(address.host()) instanceof Observed.Absent
+        String currentNodeId = context.observed(host()) instanceof Observed.Absent
                 ? ""
                 : Membership.of(HostEngines.reader(context, address)).nodeId();
         return Managers.execute(

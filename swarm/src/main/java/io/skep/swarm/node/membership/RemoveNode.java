@@ -1,11 +1,11 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -16,14 +16,9 @@ import java.util.Optional;
  * drained and has left (or is gone), so it is safe to force the removal instead of waiting for its heartbeat to time
  * out. The managers still refuse to remove a Raft member.
  */
-public record RemoveNode(Address address) implements Step {
+public record RemoveNode(Address address) implements ClusterStep {
 
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(90);
-
-    @Override
-    public Address target() {
-        return address;
-    }
 
     @Override
     public String title() {

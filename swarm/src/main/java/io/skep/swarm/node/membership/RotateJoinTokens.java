@@ -1,20 +1,15 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 
 /** Rotates both join tokens after the last node of a plan has joined, which invalidates the tokens that were used. */
-public record RotateJoinTokens(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record RotateJoinTokens(Address address) implements ClusterStep {
 
     @Override
     public String title() {

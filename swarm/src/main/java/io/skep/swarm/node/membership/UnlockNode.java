@@ -1,7 +1,6 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -9,6 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
@@ -21,15 +21,10 @@ import java.util.Optional;
  * Tries the key that the user supplied first, then the key from another manager. Sends no key if the node is not
  * locked. Starts over if the engine comes back without its {@link NetworkAgent}.
  */
-public record UnlockNode(Address address) implements Step {
+public record UnlockNode(Address address) implements ClusterStep.OnHost {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_RESTARTS = 4;
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -57,7 +52,7 @@ public record UnlockNode(Address address) implements Step {
             return false;
         }
         context.progress("restarting the engine, which did not start its overlay networking when it was unlocked");
-        return context.connect(target()).run(NetworkAgent.RESTART_ENGINE).isSuccess();
+        return context.connect(host()).run(NetworkAgent.RESTART_ENGINE).isSuccess();
     }
 
     private boolean unlockIfLocked(ApplyContext context) throws RemoteException, InterruptedException {

@@ -26,7 +26,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Converts the Engine API's node object to the node resource's attributes and outputs. */
 public final class NodeDocument {
-    public static final String MANAGER = NodeSpec.MANAGER;
 
     public static final String JOINED = "joined";
     public static final String LOCKED = "locked";
@@ -40,11 +39,7 @@ public final class NodeDocument {
 
     /** Returns a node's ID from the state. */
     public static Optional<String> storedId(ReadContext context, Address node) {
-        return id(context.outputs(node));
-    }
-
-    public static Optional<String> id(Entries outputs) {
-        return NodeOutputs.of(outputs).nodeId();
+        return NodeOutputs.stored(context, node).nodeId();
     }
 
     /** Returns a node's ID from the state, or throws an error that names the node. */
