@@ -122,7 +122,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
         if (before.name().isPresent()
                 && before.builder().equals(EngineLocation.LOCAL)
                 && !image.builder().equals(before.builder())) {
-            RemoveImage.removeLocalCopies(context, name.repository());
+            ImagePruner.removeLocalCopies(context, name.repository());
         }
         return outputs.with(
                 ImageSchema.PLATFORM,

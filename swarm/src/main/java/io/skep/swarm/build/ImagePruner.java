@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.build.transfer.EngineImages;
+import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
@@ -108,6 +109,15 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
             if (e.status() != 409) {
                 throw e;
             }
+        }
+    }
+
+    /** Only warns of a failure, because a cluster can be managed from a machine that has no engine. */
+    static void removeLocalCopies(ApplyContext context, String repository) throws InterruptedException {
+        try {
+            new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeRepository(repository);
+        } catch (RemoteException e) {
+            context.progress("warning: local copies of " + repository + " are not removed: " + ErrorText.of(e));
         }
     }
 }

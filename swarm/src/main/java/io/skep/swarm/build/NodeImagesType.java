@@ -1,5 +1,6 @@
 package io.skep.swarm.build;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.Capabilities.Pinning;
@@ -11,6 +12,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -28,13 +30,16 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
+import io.skep.swarm.build.transfer.ImageSource;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -230,6 +235,81 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                 cache.put(platforms);
                 return platforms;
             }
+        }
+    }
+
+    /**
+     * Copies the images that a node is missing. A node also gets the earlier builds that a service still runs or would roll
+     * back to, as far as an engine has them.
+     */
+    record CopyImages(Address address, Entries spec) implements Step {
+        @Override
+        public Address target() {
+            return address.host();
+        }
+
+        @Override
+        public String title() {
+            return "Copy images to " + address.label();
+        }
+
+        @Override
+        public boolean isInterruptible() {
+            return true;
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            EngineApi engine = HostEngines.api(context, address);
+            Platform actual = platformOf(context, address);
+            List<ImageName> present = new EngineImages(engine).built();
+            NodeImages desired = NodeImages.of(spec);
+            for (String key : desired.images().entries().keySet()) {
+                ImageOutputs image = ImageOutputs.of(context.outputs(Address.parse(key)));
+                ImageName current = image.name()
+                        .orElseThrow(
+                                () -> new UserError(key + " has not been built. Run `skep apply` without -exclude"));
+                if (desired.isKeptOff(key, actual)) {
+                    continue;
+                } else if (!actual.canRun(image.platform())) {
+                    throw new UserError(mismatch(key, image.platform(), address, actual) + ". "
+                            + mismatchHint(image.platform(), actual));
+                }
+                ImagePruner.Retained retained = image.previous().isPresent()
+                        ? ImagePruner.retained(context, image)
+                        : new ImagePruner.Retained(Set.of(current), false);
+                for (ImageName name : retained.names()) {
+                    if (!present.contains(name)
+                            || (name.equals(current) && !ImageSource.isUsable(engine, name, image.platform()))) {
+                        ImageSearch search = ImageSearch.run(context, name, image);
+                        if (name.equals(current) || search.source().isPresent()) {
+                            search.require(name).copyTo(context, engine);
+                        }
+                    }
+                }
+                new ImagePruner(context, engine).prune(current.repository(), retained);
+            }
+            return OUTPUTS;
+        }
+    }
+
+    /** Removes the topology's built images from a host that no longer runs any of them. */
+    record RemoveNodeImages(Address address) implements Step {
+        @Override
+        public Address target() {
+            return address.host();
+        }
+
+        @Override
+        public String title() {
+            return "Remove images from " + address.label();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            new ImagePruner(context, HostEngines.api(context, address))
+                    .removeAll(ImageSpec.namespace(context.ownership()));
+            return Entries.NONE;
         }
     }
 }

@@ -9,9 +9,13 @@ import io.skep.swarm.compose.yaml.YamlNode.Items;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Expands the variables in every value of a Compose file and reports problems at the value's location. Keys are not
@@ -19,6 +23,8 @@ import java.util.Set;
  */
 public final class ModelInterpolator {
 
+    private static final String VARIABLE = "[_a-zA-Z]\\w*+(?::?[-?][^}]*+)?";
+    private static final Pattern REFERENCE = Pattern.compile("\\$(?:(\\$)|(" + VARIABLE + ")|\\{(" + VARIABLE + ")})?");
     private final ComposeVariables variables;
     private final Set<String> reportedUnset;
     private final Diagnostics diagnostics;
@@ -80,7 +86,7 @@ public final class ModelInterpolator {
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
             }
-            if (StackDeployInterpolation.interpolate(scalar.text(), variables::text)
+            if (interpolateLikeDocker(scalar.text(), variables::text)
                     .filter(dockerResult -> !dockerResult.equals(expanded))
                     .isPresent()) {
                 differences.warn(
@@ -109,5 +115,42 @@ public final class ModelInterpolator {
             diagnostics.add(Diagnostic.warning(
                     "Variable not set", "The variable " + name + " is not set. skep uses an empty string.", location));
         }
+    }
+
+    /**
+     * Predicts how {@code docker stack deploy} interpolates a value, or returns empty if it refuses it. That command does not
+     * expand variables inside a default, and accepts operators without braces. It tries the operators {@code :-}, {@code -},
+     * {@code :?} and {@code ?} in that order, and uses the first that occurs anywhere in the expression.
+     */
+    private static Optional<String> interpolateLikeDocker(String text, Function<String, Optional<String>> variables) {
+        StringBuilder result = new StringBuilder();
+        Matcher reference = REFERENCE.matcher(text);
+        while (reference.find()) {
+            String expression = reference.group(2) != null ? reference.group(2) : reference.group(3);
+            Optional<String> value = expression == null
+                    ? Optional.ofNullable(reference.group(1))
+                    : evaluateLikeDocker(expression, variables);
+            if (value.isEmpty()) {
+                return Optional.empty();
+            }
+            reference.appendReplacement(result, Matcher.quoteReplacement(value.get()));
+        }
+        return Optional.of(reference.appendTail(result).toString());
+    }
+
+    private static Optional<String> evaluateLikeDocker(
+            String expression, Function<String, Optional<String>> variables) {
+        for (String operator : List.of(":-", "-", ":?", "?")) {
+            int index = expression.indexOf(operator);
+            if (index >= 0) {
+                Optional<String> value = variables
+                        .apply(expression.substring(0, index))
+                        .filter(found -> !found.isEmpty() || !operator.startsWith(":"));
+                return operator.endsWith("-")
+                        ? value.or(() -> Optional.of(expression.substring(index + operator.length())))
+                        : value;
+            }
+        }
+        return Optional.of(variables.apply(expression).orElse(""));
     }
 }

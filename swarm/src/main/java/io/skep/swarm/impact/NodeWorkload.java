@@ -2,7 +2,6 @@ package io.skep.swarm.impact;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
@@ -63,8 +62,7 @@ public record NodeWorkload(List<Share> services) {
                 boolean mayMove = !service.mode().isGlobal()
                         && Placement.of(spec)
                                         .maxTasks(survey.nodes().stream()
-                                                .filter(node ->
-                                                        !new NodeView(node).id().equals(nodeId))
+                                                .filter(node -> !node.id().equals(nodeId))
                                                 .toList())
                                 > 0;
                 shares.add(new Share(

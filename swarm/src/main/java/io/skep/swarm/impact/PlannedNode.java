@@ -43,7 +43,7 @@ public record PlannedNode(
     public static List<PlannedNode> all(PlanContext context) {
         Map<String, ObjectNode> surveyed = new TreeMap<>();
         context.survey(SwarmSurvey.class)
-                .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(new NodeView(node).id(), node)));
+                .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(node.id(), node.json())));
         List<PlannedNode> nodes = new ArrayList<>();
         for (Address address : context.addresses(Kinds.NODE)) {
             Entries outputs =

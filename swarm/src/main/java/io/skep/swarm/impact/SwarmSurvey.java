@@ -3,7 +3,6 @@ package io.skep.swarm.impact;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.placement.LocalVolumes;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a manager reports about the swarm, including the nodes and services that skep does not manage.
@@ -22,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  *     not read
  */
 public record SwarmSurvey(
-        List<ObjectNode> nodes, List<SwarmService> services, Optional<Map<String, List<String>>> taskNodes) {
+        List<NodeView> nodes, List<SwarmService> services, Optional<Map<String, List<String>>> taskNodes) {
     private static final Set<String> LIVE_STATES =
             Set.of("assigned", "accepted", "preparing", "ready", "starting", "running");
 
@@ -35,17 +33,17 @@ public record SwarmSurvey(
     public static SwarmSurvey readForPlan(EngineReader manager) throws RemoteException, InterruptedException {
         SwarmSurvey survey = withoutTasks(manager);
         // A task can be on a node that its constraints rule out if the node is paused, or if an update is unfinished.
-        boolean needsTasks = survey.nodes.stream()
-                        .anyMatch(node -> new NodeView(node).availability().equals("pause"))
-                || survey.services.stream()
-                        .anyMatch(service -> service.hasUnfinishedUpdate()
-                                || service.mode().isJob()
-                                || !LocalVolumes.of(service.spec()).isEmpty());
+        boolean needsTasks =
+                survey.nodes.stream().anyMatch(node -> node.availability().equals("pause"))
+                        || survey.services.stream()
+                                .anyMatch(service -> service.hasUnfinishedUpdate()
+                                        || service.mode().isJob()
+                                        || !LocalVolumes.of(service.spec()).isEmpty());
         return needsTasks ? survey.withTasks(manager) : survey;
     }
 
     private static SwarmSurvey withoutTasks(EngineReader manager) throws RemoteException, InterruptedException {
-        return new SwarmSurvey(manager.list(ApiPath.to("/nodes")), SwarmService.list(manager), Optional.empty());
+        return new SwarmSurvey(manager.nodes(), SwarmService.list(manager), Optional.empty());
     }
 
     private SwarmSurvey withTasks(EngineReader manager) throws RemoteException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.skep.swarm.network;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -21,6 +22,8 @@ import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code config_network} resource type: a config-only network on the engine of each listed host, which swarm
@@ -164,5 +168,87 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         return Map.of(
                 "CreateConfigNetwork", CreateConfigNetwork.class,
                 "RemoveConfigNetwork", RemoveConfigNetwork.class);
+    }
+
+    /**
+     * Creates a config-only network on one host. Does nothing if a managed network with the desired settings already
+     * exists, and recreates it if its settings differ.
+     *
+     * @param host the address of the host
+     */
+    record CreateConfigNetwork(Address address, String host, Entries spec) implements Step {
+
+        @Override
+        public Address target() {
+            return Address.parse(host);
+        }
+
+        @Override
+        public String title() {
+            return "Create config network " + ConfigNetworkSpec.of(spec).dockerName(address) + " on "
+                    + target().label();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            Entries desired = context.resolve(spec);
+            String name = ConfigNetworkSpec.of(desired).dockerName(address);
+            EngineApi engine = HostEngines.api(context, target());
+            ObjectNode request = ConfigNetworks.createRequest(address, desired, context.ownership());
+            Optional<SwarmNetwork> existing = SwarmNetwork.local(engine, name);
+            Optional<String> foreignReason =
+                    existing.flatMap(network -> OwnerLabels.unmanagedReason(network.labels(), context.ownership()));
+            if (foreignReason.isPresent()) {
+                throw new RemoteException(
+                        target().label() + ": network " + name + " already exists, but "
+                                + foreignReason.get()
+                                + ". Choose a different name, or remove it with `docker network rm "
+                                + name + "`",
+                        false);
+            }
+            boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network.json())
+                            .equals(ConfigNetworks.observedValues(request)))
+                    .isPresent();
+            if (!upToDate) {
+                if (existing.isPresent()) {
+                    engine.delete(existing.get().apiPath());
+                }
+                engine.post(ApiPath.to("/networks/create"), request);
+            }
+            return Entries.NONE.with("name", Values.text(name));
+        }
+    }
+
+    /**
+     * Removes a config-only network from one host. A network that this state does not manage is left in place.
+     *
+     * @param host the address of the host
+     * @param name the Docker name of the network
+     */
+    record RemoveConfigNetwork(Address address, String host, String name) implements Step {
+
+        @Override
+        public Address target() {
+            return Address.parse(host);
+        }
+
+        @Override
+        public String title() {
+            return "Remove config network " + name + " from " + target().label();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            if (!(context.observed(target().engine()) instanceof Observed.Present)) {
+                return Entries.NONE;
+            }
+            EngineApi engine = HostEngines.api(context, target());
+            Optional<SwarmNetwork> existing =
+                    SwarmNetwork.local(engine, name).filter(network -> network.isLabeledBy(context.ownership()));
+            if (existing.isPresent()) {
+                engine.delete(existing.get().apiPath());
+            }
+            return Entries.NONE;
+        }
     }
 }

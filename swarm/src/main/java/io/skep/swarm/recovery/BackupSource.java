@@ -48,7 +48,7 @@ public record BackupSource(
                 Managers.require(context).orElseThrow(() -> new UserError("There is no swarm to back up."));
         EngineReader manager = reached.engine();
         SwarmSurvey survey = SwarmSurvey.read(manager);
-        List<NodeView> nodes = survey.nodes().stream().map(NodeView::new).toList();
+        List<NodeView> nodes = survey.nodes();
         List<NodeView> managers = nodes.stream().filter(NodeView::isRaftMember).toList();
         Map<Address, NodeView> candidates = reachableManagers(context, managers);
         Optional<Address> requestedAddress = requestedHost.flatMap(name -> HostLookup.find(context, name));

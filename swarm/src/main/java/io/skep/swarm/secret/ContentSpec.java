@@ -4,6 +4,9 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -12,10 +15,13 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.document.ObjectNames;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The spec of a secret or config. A {@code raw} component holds a field as it is, to tell whether it is sensitive. */
@@ -27,6 +33,10 @@ record ContentSpec(
         Entries driver,
         @Named("base64") Value rawBase64,
         @Named("labels") Value rawLabels) {
+    private static final int DIGEST_LENGTH = 12;
+    /** Leaves room for a hyphen and the digest within the swarm's limit of 64 characters. */
+    private static final int MAX_PREFIX_LENGTH = 63 - DIGEST_LENGTH;
+
     static final String UNKNOWN = "unknown";
 
     private static final Type TEXT = new Type.Text();
@@ -97,5 +107,38 @@ record ContentSpec(
         } catch (IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /**
+     * Derives the name of a secret or config in the swarm from its name in the topology and a prefix of its content's
+     * digest. The same content always gets the same name, and two versions can coexist. The digest is the salted one that
+     * the state also stores.
+     */
+    static String objectName(Address address, Entries spec, String lineage) {
+        String name = ObjectNames.dockerName(address);
+        return name.substring(0, Math.min(MAX_PREFIX_LENGTH, name.length())) + "-"
+                + digest(spec, lineage).substring(0, DIGEST_LENGTH);
+    }
+
+    /**
+     * Returns whether two specs have the same content, whether given as plain text, as a sensitive value or as its
+     * digest.
+     */
+    static boolean hasSameContent(Entries first, Entries second, String lineage) {
+        return digest(first, lineage).equals(digest(second, lineage));
+    }
+
+    /** Returns whether the spec's content is known at plan time. */
+    static boolean isKnown(Entries spec) {
+        return spec.entries().values().stream().noneMatch(Value.Later.class::isInstance);
+    }
+
+    private static String digest(Entries spec, String lineage) {
+        SecretDigest digests = new SecretDigest(lineage);
+        return Sha256.hex(Stream.of("value", "base64", "template", "driver")
+                .map(spec::get)
+                .map(digests::of)
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8));
     }
 }

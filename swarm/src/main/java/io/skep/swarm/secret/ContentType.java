@@ -1,5 +1,7 @@
 package io.skep.swarm.secret;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Capabilities.Importing;
@@ -14,7 +16,9 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectOutputs;
+import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Managers;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
@@ -63,8 +68,8 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
     protected Optional<SwarmContent> find(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Optional<String> name = ObjectOutputs.of(target.outputs()).name();
-        if (name.isEmpty() && ContentName.isKnown(target.spec())) {
-            name = Optional.of(ContentName.of(
+        if (name.isEmpty() && ContentSpec.isKnown(target.spec())) {
+            name = Optional.of(ContentSpec.objectName(
                     target.address(), target.spec(), context.ownership().lineage()));
         }
         return name.isEmpty() ? Optional.empty() : SwarmContent.named(manager, contentKind, name.get());
@@ -103,7 +108,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
         String lineage = context.ownership().lineage();
         Entries content = target.desired()
                 .filter(desired ->
-                        ContentName.isKnown(desired) && ContentName.hasSameContent(desired, target.spec(), lineage))
+                        ContentSpec.isKnown(desired) && ContentSpec.hasSameContent(desired, target.spec(), lineage))
                 .orElse(target.spec());
         return content.with("labels", OwnerLabels.userLabels(object.labels()));
     }
@@ -146,5 +151,41 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
                 "LabelContent", LabelContent.class,
                 "RemoveContent", RemoveContent.class,
                 "RemoveFormerContent", RemoveDeposedContent.class);
+    }
+
+    /**
+     * Updates the labels of a secret or config, which are its only mutable part.
+     *
+     * @param removedLabels the labels to remove
+     */
+    record LabelContent(
+            Address address,
+            Entries spec,
+            @JsonProperty("dropped") Entries removedLabels) implements ObjectStep {
+
+        @Override
+        public String title() {
+            return "Update the labels of " + address.kind() + " " + dockerName();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            ContentKind kind = ContentKind.of(address);
+            Optional<String> name = ObjectOutputs.of(context.outputs(address)).name();
+            Entries desired = context.resolve(
+                    Entries.NONE.with("labels", ContentSpec.of(spec).rawLabels()));
+            return Managers.execute(context, manager -> {
+                SwarmContent object = SwarmContent.named(manager, kind, name.orElse(""))
+                        .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
+                String id = object.id();
+                manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
+                    ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
+                    OwnerLabels.remove(labels, removedLabels);
+                    OwnerLabels.write(labels, context.ownership(), address, desired);
+                    return document;
+                });
+                return object.outputs();
+            });
+        }
     }
 }

@@ -39,7 +39,8 @@ public record CreateContent(Address address, Entries spec) implements ObjectStep
     private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
-        String name = ContentName.of(address, desired, context.ownership().lineage());
+        String name =
+                ContentSpec.objectName(address, desired, context.ownership().lineage());
         Optional<SwarmContent> existing = SwarmContent.named(manager, kind, name);
         if (existing.isEmpty()) {
             manager.post(kind.createPath(), requestBody(name, desired, context));

@@ -65,10 +65,7 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
             placement
                     .obstacleOn(
                             node.json(),
-                            tasks.stream()
-                                    .map(SwarmTask::json)
-                                    .map(TaskClaim::ofTask)
-                                    .reduce(TaskClaim.NONE, TaskClaim::plus),
+                            tasks.stream().map(TaskClaim::ofTask).reduce(TaskClaim.NONE, TaskClaim::plus),
                             tasks.stream()
                                     .filter(task -> task.serviceId().equals(service.id()))
                                     .count())

@@ -1,5 +1,6 @@
 package io.skep.swarm.volume;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
@@ -9,11 +10,18 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ApiVersionCheck;
 import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.document.SwarmObject;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Managers;
 import io.skep.swarm.object.SwarmObjectType;
 import java.util.List;
 import java.util.Map;
@@ -83,5 +91,52 @@ public final class VolumeType extends SwarmObjectType<SwarmVolume> implements Re
                 "CreateVolume", CreateVolume.class,
                 "RemoveVolume", RemoveVolume.class,
                 "UpdateVolume", UpdateVolume.class);
+    }
+
+    /** Creates a cluster volume, unless this topology already owns it. The CSI plugin then provisions the storage. */
+    record CreateVolume(Address address, Entries spec) implements ObjectStep {
+
+        @Override
+        public String title() {
+            return "Create volume " + dockerName();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            Entries desired = context.resolve(spec);
+            return Managers.execute(context, manager -> create(manager, context, desired));
+        }
+
+        private Entries create(EngineApi manager, ApplyContext context, Entries desired)
+                throws RemoteException, InterruptedException {
+            ApiVersionCheck.check(manager, address, VolumeSpec.SCHEMA, desired);
+            String name = dockerName();
+            Optional<SwarmVolume> existing = SwarmVolume.named(manager, name);
+            if (existing.isEmpty()) {
+                manager.post(
+                        ApiPath.to("/volumes/create"), VolumeSpec.createRequest(address, desired, context.ownership()));
+                existing = SwarmVolume.named(manager, name);
+            }
+            return SwarmObject.requireCreated(existing, Kinds.VOLUME, name, manager.host(), context.ownership());
+        }
+    }
+
+    /** Updates the availability of a cluster volume, which is its only mutable setting. */
+    record UpdateVolume(Address address, Entries spec) implements ObjectStep {
+
+        @Override
+        public String title() {
+            return "Update volume " + dockerName();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            String name = dockerName();
+            String availability = VolumeSpec.of(context.resolve(spec)).availability();
+            if (!Managers.execute(context, manager -> SwarmVolume.setAvailability(manager, name, availability))) {
+                throw new RemoteException("Volume " + name + " no longer exists", false);
+            }
+            return context.outputs(address);
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.build.ImageType.PinnedContext;
 import io.skep.swarm.build.context.PreloadArchive;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.build.transfer.ImageSource;

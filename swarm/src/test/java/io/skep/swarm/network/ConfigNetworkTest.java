@@ -17,6 +17,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.network.ConfigNetworkType.RemoveConfigNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -92,12 +92,12 @@ class ContentLifecycleTest {
     @Test
     void name_depends_on_the_content_without_revealing_it() {
         String lineage = Fleet.OWNERSHIP.lineage();
-        String name = ContentName.of(SECRET, spec("hunter2"), lineage);
+        String name = ContentSpec.objectName(SECRET, spec("hunter2"), lineage);
 
-        assertThat(name).isEqualTo(ContentName.of(SECRET, spec("hunter2"), lineage));
-        assertThat(name).isNotEqualTo(ContentName.of(SECRET, spec("hunter3"), lineage));
-        assertThat(name).isNotEqualTo(ContentName.of(SECRET, spec("hunter2"), "another"));
-        assertThat(ContentName.of(Address.of("secret", "n".repeat(80)), spec("x"), lineage))
+        assertThat(name).isEqualTo(ContentSpec.objectName(SECRET, spec("hunter2"), lineage));
+        assertThat(name).isNotEqualTo(ContentSpec.objectName(SECRET, spec("hunter3"), lineage));
+        assertThat(name).isNotEqualTo(ContentSpec.objectName(SECRET, spec("hunter2"), "another"));
+        assertThat(ContentSpec.objectName(Address.of("secret", "n".repeat(80)), spec("x"), lineage))
                 .hasSize(64);
     }
 

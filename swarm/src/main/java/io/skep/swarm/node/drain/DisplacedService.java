@@ -35,8 +35,7 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
      */
     Optional<String> refusalReason(List<NodeView> remaining) {
         Placement placement = Placement.of(service.spec());
-        long capacity =
-                placement.maxTasks(remaining.stream().map(NodeView::json).toList());
+        long capacity = placement.maxTasks(remaining);
         return capacity < Math.min(status.totalRunning(), status.replicas())
                 ? Optional.of("service " + status.name() + " needs " + status.replicas()
                         + " tasks, but the other nodes can run at most " + capacity + placement.describe())
@@ -51,11 +50,7 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
     /** Returns a warning if the service's tasks would move to one of the remaining nodes and leave data behind. */
     Optional<Diagnostic> warning(List<NodeView> remaining) {
         LocalVolumes volumes = LocalVolumes.of(service.spec());
-        return volumes.isEmpty()
-                        || Placement.of(service.spec())
-                                .eligibleNodes(
-                                        remaining.stream().map(NodeView::json).toList())
-                                .isEmpty()
+        return volumes.isEmpty() || remaining.stream().noneMatch(Placement.of(service.spec())::isEligible)
                 ? Optional.empty()
                 : Optional.of(volumes.leftBehindWarning(
                         "The service " + status.name(), "Draining moves tasks to other nodes."));

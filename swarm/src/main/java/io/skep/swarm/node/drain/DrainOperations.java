@@ -122,10 +122,7 @@ public record DrainOperations(
      * Returns an error message if no task could run without the given nodes, or empty if another node accepts tasks.
      */
     static Optional<String> noOtherNodeReason(List<NodeView> nodes, Collection<String> excludedIds) {
-        return Placement.schedulableNodes(excluding(nodes, excludedIds).stream()
-                                .map(NodeView::json)
-                                .toList())
-                        .isEmpty()
+        return excluding(nodes, excludedIds).stream().noneMatch(Placement::isSchedulable)
                 ? Optional.of("no other node accepts tasks. Activate one with `skep activate`, or add a node")
                 : Optional.empty();
     }

@@ -43,10 +43,8 @@ final class ImagePrefetch {
         Map<Address, List<DisplacedService>> servicesByNode = new TreeMap<>();
         for (DisplacedService service : services) {
             // The scheduler prefers nodes without a task of the service. The others have the image already.
-            Placement.of(service.service().spec())
-                    .eligibleNodes(nodes.stream().map(NodeView::json).toList())
-                    .stream()
-                    .map(NodeView::new)
+            nodes.stream()
+                    .filter(Placement.of(service.service().spec())::isEligible)
                     .map(NodeView::id)
                     .filter(id -> service.status().runningOn(id) == 0)
                     .flatMap(id -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream())

@@ -85,14 +85,9 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
         return constraints.flatMap(text -> Constraint.parse(text).stream()).toList();
     }
 
-    /** Returns the nodes that are ready and active, and so accept tasks. */
-    public static List<ObjectNode> schedulableNodes(List<ObjectNode> nodes) {
-        return nodes.stream().filter(Placement::isSchedulable).toList();
-    }
-
-    private static boolean isSchedulable(JsonNode node) {
-        return node.path("Status").path("State").asString("").equals("ready")
-                && node.path("Spec").path("Availability").asString("").equals("active");
+    /** Returns whether a node is ready and active, and so accepts tasks. */
+    public static boolean isSchedulable(NodeView node) {
+        return node.isReady() && node.isActive();
     }
 
     /** Returns a copy with only the constraints that pass the test. */
@@ -100,13 +95,9 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
         return new Placement(constraints.stream().filter(test).toList(), platforms, maxPerNode, claim);
     }
 
-    /** Returns the nodes that accept tasks and have the attributes and the platform that the service asks for. */
-    public List<ObjectNode> eligibleNodes(List<ObjectNode> nodes) {
-        return nodes.stream().filter(node -> isEligible(new NodeView(node))).toList();
-    }
-
+    /** Returns whether a node accepts tasks and has the attributes and the platform that the service asks for. */
     public boolean isEligible(NodeView node) {
-        return isSchedulable(node.json()) && satisfiesConstraints(node.json()) && supportsPlatform(node.json());
+        return isSchedulable(node) && satisfiesConstraints(node.json()) && supportsPlatform(node.json());
     }
 
     /** Returns whether a node may satisfy the constraints, whatever its state. A running task needs no more to stay. */
@@ -122,8 +113,11 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
     }
 
     /** Returns the maximum number of the service's tasks that these nodes can run. */
-    public long maxTasks(List<ObjectNode> nodes) {
-        return schedulableNodes(nodes).stream().mapToLong(this::capacityOf).sum();
+    public long maxTasks(List<NodeView> nodes) {
+        return nodes.stream()
+                .filter(Placement::isSchedulable)
+                .mapToLong(node -> capacityOf(node.json()))
+                .sum();
     }
 
     /**
@@ -132,8 +126,8 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
      * @param held what the tasks on the node hold
      * @param ownTasks how many of those tasks belong to this service
      */
-    public Optional<Obstacle> obstacleOn(JsonNode node, TaskClaim held, long ownTasks) {
-        if (!isSchedulable(node)) {
+    public Optional<Obstacle> obstacleOn(ObjectNode node, TaskClaim held, long ownTasks) {
+        if (!isSchedulable(new NodeView(node))) {
             return Optional.of(Obstacle.UNAVAILABLE);
         } else if (!claim.fitsBeside(held, node)) {
             return Optional.of(Obstacle.RESOURCES);

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.placement;
 
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collections;
 import java.util.HashSet;
@@ -24,8 +25,8 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
     }
 
     /** Reads what a task from the Engine API holds. */
-    public static TaskClaim ofTask(JsonNode task) {
-        return of(task.path("Spec"), task.path("Status").path("PortStatus").path("Ports"));
+    public static TaskClaim ofTask(SwarmTask task) {
+        return of(task.spec(), task.json().at("/Status/PortStatus/Ports"));
     }
 
     /** Reads what a task with this template and these published ports holds. */

@@ -36,7 +36,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
         Map<String, Long> own = new HashMap<>();
         for (SwarmTask task : tasks) {
             if (task.shouldRun()) {
-                held.merge(task.nodeId(), TaskClaim.ofTask(task.json()), TaskClaim::plus);
+                held.merge(task.nodeId(), TaskClaim.ofTask(task), TaskClaim::plus);
                 own.merge(task.nodeId(), task.serviceId().equals(service.id()) ? 1L : 0L, Long::sum);
             }
         }

@@ -9,6 +9,7 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.logs.TaskOutput;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -277,4 +277,23 @@ final class RolloutMonitor {
         String name = slotOf(task).equals(node) ? service : service + "." + slotOf(task);
         return node.isEmpty() ? name : name + " on " + snapshot.hostnames().getOrDefault(node, node);
     }
+
+    /** The result of evaluating a snapshot of a rollout. */
+    sealed interface RolloutStatus {
+
+        /** The service runs as desired and is stable. */
+        record Converged() implements RolloutStatus {}
+
+        /** The rollout is still in progress. */
+        record InProgress() implements RolloutStatus {}
+
+        /**
+         * The rollout cannot succeed.
+         *
+         * @param reason an explanation that quotes the tasks' errors
+         * @param outcome an identifier for the kind of failure: {@code paused}, {@code rolled-back}, {@code no-node}, {@code
+         *     job-failed} or, in all other cases, {@code not-converged}
+         */
+        record Failed(String reason, String outcome) implements RolloutStatus {}
+    }
 }

@@ -5,11 +5,16 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -35,7 +40,7 @@ final class ContainerMapper {
             service.env().forEach((name, text) -> lines.add(name + "=" + text));
             DocumentWriter.putList(container, "Env", lines);
         }
-        MountMapper.write(container, spec);
+        writeMounts(container, spec);
         writeHealthcheck(container, spec, service.health().command());
     }
 
@@ -45,7 +50,7 @@ final class ContainerMapper {
         String image = container.path("Image").asString("");
         values.put("image", Values.text(withoutDigest(image, service.image())))
                 .put("env", readEnv(container.path("Env"), blocks.env()));
-        MountMapper.read(container, reference, values);
+        readMounts(container, reference, values);
         readHealthcheck(container, blocks.health(), service.health().command(), values);
     }
 
@@ -110,5 +115,49 @@ final class ContainerMapper {
                         .nanos("timeout", document.path("Timeout"), health)
                         .number("retries", document.path("Retries"))
                         .nanos("start_period", document.path("StartPeriod"), health));
+    }
+
+    /** Sorts mounts by target. */
+    static List<Entries> sortMounts(List<Entries> mounts) {
+        return ServiceBlocks.sorted(mounts, ContainerMapper::mountTarget, Comparator.<String>naturalOrder());
+    }
+
+    static void writeMounts(ObjectNode container, Entries spec) {
+        if (!spec.entries().containsKey("mount")) {
+            return;
+        }
+        ArrayNode documents = EngineJson.array();
+        for (Entries mount : sortMounts(ServiceBlocks.of(spec).mount())) {
+            ObjectNode document = unmanagedFields(container.path("Mounts"), mountTarget(mount));
+            MountFields.TABLE.write(document, mount);
+            documents.add(document);
+        }
+        DocumentWriter.putArray(container, "Mounts", documents);
+    }
+
+    static void readMounts(JsonNode container, Entries reference, ObservedValues values) {
+        Map<String, Entries> desired = ServiceBlocks.of(reference).mount().stream()
+                .collect(Collectors.toMap(ContainerMapper::mountTarget, mount -> mount, (first, _) -> first));
+        List<Entries> mounts = new ArrayList<>();
+        for (JsonNode document : container.path("Mounts")) {
+            Entries mount = desired.getOrDefault(document.path("Target").asString(""), Entries.NONE);
+            mounts.add(MountFields.TABLE.read(document, mount, Entries.NONE));
+        }
+        values.blocks("mount", sortMounts(mounts));
+    }
+
+    /** Returns a copy of the existing mount at a target, without the fields that skep writes. */
+    private static ObjectNode unmanagedFields(JsonNode mounts, String target) {
+        for (JsonNode mount : mounts) {
+            if (mount instanceof ObjectNode object
+                    && object.path("Target").asString("").equals(target)) {
+                return MountFields.TABLE.removeFields(object.deepCopy());
+            }
+        }
+        return EngineJson.object();
+    }
+
+    private static String mountTarget(Entries mount) {
+        return ServiceSpec.Mount.of(mount).target();
     }
 }

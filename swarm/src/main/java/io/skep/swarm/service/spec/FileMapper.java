@@ -1,5 +1,8 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -14,16 +17,22 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes {@code ContainerSpec.Secrets} and {@code Configs}, which mount secrets and configs as files in a
- * task. Stateless.
+ * task. A config that holds a credential spec is referred to twice: by ID in {@code Privileges.CredentialSpec}, and in
+ * {@code Configs} with a runtime target instead of a file. Stateless.
  */
 final class FileMapper {
 
+    static final Attribute CREDENTIAL_CONFIG = Attribute.optional(
+            "config", new Type.Reference(Kinds.CONFIG), "The config that holds the credential spec: config.NAME.");
+    private static final String CREDENTIAL_BLOCK = "credential_spec";
+    private static final String RUNTIME = "Runtime";
     private static final Comparator<Entries> BY_TARGET =
             Comparator.comparing(file -> ContentFile.of(file).target().orElse(""));
 
@@ -63,7 +72,7 @@ final class FileMapper {
             }
             ArrayNode documents = EngineJson.array();
             for (JsonNode existing : container.path(fieldPrefix(kind) + "s")) {
-                if (CredentialSpecMapper.isRuntimeTarget(existing)) {
+                if (isRuntimeTarget(existing)) {
                     documents.add(existing);
                 }
             }
@@ -93,7 +102,7 @@ final class FileMapper {
         for (ContentKind kind : ContentKind.values()) {
             List<Entries> files = new ArrayList<>();
             for (JsonNode document : container.path(fieldPrefix(kind) + "s")) {
-                if (CredentialSpecMapper.isRuntimeTarget(document)) {
+                if (isRuntimeTarget(document)) {
                     continue;
                 }
                 String name = document.path(fieldPrefix(kind) + "Name").asString("");
@@ -125,5 +134,68 @@ final class FileMapper {
 
     private static String formatOctal(int mode) {
         return "%04o".formatted(mode);
+    }
+
+    /** Returns whether a config reference has a runtime target instead of a file. */
+    private static boolean isRuntimeTarget(JsonNode reference) {
+        return reference.has(RUNTIME);
+    }
+
+    /**
+     * Writes the credential spec. Keeps a credential spec that another tool set, and removes runtime configs that are
+     * no longer used.
+     *
+     * @param configs the ID and name of each config, by its reference in the spec
+     */
+    static void writeCredentialSpec(ObjectNode container, ServiceSpec spec, Map<String, Entries> configs) {
+        Optional<ObjectOutputs> desired = spec.privileges()
+                .credentialSpec()
+                .config()
+                .map(source -> ObjectOutputs.of(configs.getOrDefault(source, Entries.NONE)));
+        if (desired.isPresent()) {
+            DocumentWriter.getOrCreateObject(
+                            DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
+                    .put("Config", desired.get().id().orElse(""));
+        }
+        String configId = credentialConfigId(container);
+        ArrayNode references = EngineJson.array();
+        for (JsonNode config : container.path("Configs")) {
+            if (!isRuntimeTarget(config) || (desired.isEmpty() && hasConfigId(configId, config))) {
+                references.add(config);
+            }
+        }
+        if (desired.isPresent()) {
+            ObjectNode reference = references.addObject();
+            reference.putObject(RUNTIME);
+            reference.put("ConfigID", configId);
+            reference.put("ConfigName", desired.get().name().orElse(""));
+        }
+        DocumentWriter.putArray(container, "Configs", references);
+    }
+
+    /**
+     * Reads the credential spec from an engine's document.
+     *
+     * @param references the spec's config references, by config ID
+     */
+    static void readCredentialSpec(JsonNode container, Map<String, String> references, ObservedValues values) {
+        String id = credentialConfigId(container);
+        for (JsonNode config : container.path("Configs")) {
+            if (isRuntimeTarget(config) && hasConfigId(id, config)) {
+                String name = config.path("ConfigName").asString("");
+                Value source = Values.text(references.getOrDefault(id, name));
+                values.put(
+                        "privileges",
+                        Entries.NONE.with(CREDENTIAL_BLOCK, Entries.NONE.with(CREDENTIAL_CONFIG.name(), source)));
+            }
+        }
+    }
+
+    private static boolean hasConfigId(String id, JsonNode reference) {
+        return reference.path("ConfigID").asString("").equals(id);
+    }
+
+    private static String credentialConfigId(JsonNode container) {
+        return container.at("/Privileges/CredentialSpec/Config").asString("");
     }
 }

@@ -39,7 +39,7 @@ public final class ServiceDocument {
     public static Entries normalize(Entries body) {
         ServiceBlocks blocks = ServiceBlocks.of(body);
         Entries spec = body.with("port", items(sortPorts(blocks.port())))
-                .with("mount", items(MountMapper.sortMounts(blocks.mount())));
+                .with("mount", items(ContainerMapper.sortMounts(blocks.mount())));
         return normalizeMode(NetworkMapper.normalize(FileMapper.normalize(normalizeUlimits(spec))));
     }
 
@@ -65,7 +65,7 @@ public final class ServiceDocument {
         ObjectNode task = DocumentWriter.getOrCreateObject(current, "TaskTemplate");
         ObjectNode container = DocumentWriter.getOrCreateObject(task, "ContainerSpec");
         ContainerMapper.write(container, spec);
-        CredentialSpecMapper.write(
+        FileMapper.writeCredentialSpec(
                 container, ServiceSpec.of(spec), references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
         FileMapper.write(container, spec, references.contents());
         writeRestartAndLog(task, spec);
@@ -94,7 +94,7 @@ public final class ServiceDocument {
         ObservedValues values = new ObservedValues();
         ContainerMapper.read(task.path("ContainerSpec"), reference, values);
         FileMapper.read(task.path("ContainerSpec"), contentReferences, values);
-        CredentialSpecMapper.read(task.path("ContainerSpec"), contentReferences, values);
+        FileMapper.readCredentialSpec(task.path("ContainerSpec"), contentReferences, values);
         ServiceBlocks blocks = ServiceBlocks.of(reference);
         readRestartAndLog(task, ServiceMode.of(spec).isJob(), blocks.restart(), values);
         readEndpoint(spec, values);

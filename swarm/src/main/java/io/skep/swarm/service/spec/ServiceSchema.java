@@ -148,7 +148,7 @@ public final class ServiceSchema {
                                     false,
                                     false,
                                     blockSchema("privileges.credential_spec")
-                                            .withAttributes(List.of(CredentialSpecMapper.CONFIG))))
+                                            .withAttributes(List.of(FileMapper.CREDENTIAL_CONFIG))))
             .withBlock("log", false, false, LOG);
 
     /** The attributes that only tell skep what to do. The swarm does not store them. */

@@ -3,6 +3,7 @@ package io.skep.swarm.service.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,8 @@ class ConstraintTest {
         ((ObjectNode) down.path("Status")).put("State", "down");
         ObjectNode drained = ready.deepCopy();
         ((ObjectNode) drained.path("Spec")).put("Availability", "drain");
-        assertThat(Placement.schedulableNodes(List.of(ready, down, drained))).containsExactly(ready);
+        assertThat(List.of(ready, down, drained))
+                .filteredOn(node -> Placement.isSchedulable(new NodeView(node)))
+                .containsExactly(ready);
     }
 }

@@ -14,6 +14,7 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.ServiceDocument;
 import java.time.Instant;
 import java.util.List;

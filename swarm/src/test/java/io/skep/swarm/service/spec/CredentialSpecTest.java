@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Tests a config that is used as a credential spec instead of a file. */
-class CredentialSpecMapperTest {
+class CredentialSpecTest {
 
     private static final Address IIS = Address.of("service", "iis");
     private static final Entries MINIMAL_SPEC =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests mounts of every type with all their options. */
-class MountMapperTest {
+class MountsTest {
 
     private static final Entries CACHE = mount("tmpfs", "/cache")
             .with("tmpfs", Entries.NONE.with("size", Values.number(64)).with("mode", Values.text("1777")));
@@ -35,7 +35,7 @@ class MountMapperTest {
     void round_trips_all_options() {
         ObjectNode container = EngineJson.object();
         Entries spec = spec(LOGS, DATA, CACHE);
-        MountMapper.write(container, spec);
+        ContainerMapper.writeMounts(container, spec);
 
         assertThat(EngineJson.write(container)).isEqualTo("""
                 {"Mounts":[{"Type":"tmpfs","Target":"/cache","TmpfsOptions":{"SizeBytes":64,"Mode":1023}},\
@@ -48,10 +48,10 @@ class MountMapperTest {
     @Test
     void removes_deleted_options_and_keeps_unknown_fields() {
         ObjectNode container = EngineJson.object();
-        MountMapper.write(container, spec(DATA));
+        ContainerMapper.writeMounts(container, spec(DATA));
         ((ObjectNode) container.path("Mounts").get(0)).put("Newer", "1");
         Entries withoutOptions = mount("volume", "/data").with("source", Values.text("data"));
-        MountMapper.write(container, spec(withoutOptions));
+        ContainerMapper.writeMounts(container, spec(withoutOptions));
 
         assertThat(EngineJson.write(container)).isEqualTo("""
                 {"Mounts":[{"Newer":"1","Type":"volume","Source":"data","Target":"/data"}]}""");
@@ -60,7 +60,7 @@ class MountMapperTest {
 
     private static Entries read(ObjectNode container, Entries reference) {
         ObservedValues values = new ObservedValues();
-        MountMapper.read(container, reference, values);
+        ContainerMapper.readMounts(container, reference, values);
         return values.entries();
     }
 
