@@ -11,6 +11,7 @@ public final class Kinds {
     public static final String FIREWALL = "firewall";
     public static final String SWARM = "swarm";
     public static final String NODE = "node";
+    public static final String LEGACY_SWARM = "legacy_swarm";
     public static final String NETWORK = "network";
     public static final String VOLUME = "volume";
     public static final String SECRET = "secret";

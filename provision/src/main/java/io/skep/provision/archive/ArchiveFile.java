@@ -24,7 +24,7 @@ record ArchiveFile(Path file, Path marker) {
     private static final String BUILD_FINISHED = "made";
 
     static ArchiveFile of(ReadContext context, Address address, Entries spec) {
-        String path = Values.textOf(spec, "file").orElseThrow();
+        String path = ArchiveSpec.of(spec).file().orElseThrow();
         return new ArchiveFile(
                 context.directory().resolve(path),
                 context.dataDirectory()

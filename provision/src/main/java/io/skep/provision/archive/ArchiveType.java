@@ -100,8 +100,4 @@ public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
         return Map.of("build-archive", BuildArchive.class, "remove-archive", RemoveArchive.class);
     }
 
-    /** Returns the archive's configured path, for step descriptions. */
-    static String displayPath(Entries spec) {
-        return Values.textOf(spec, "file").orElse("(unknown)");
-    }
 }

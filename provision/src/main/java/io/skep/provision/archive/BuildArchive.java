@@ -31,7 +31,7 @@ record BuildArchive(
 
     @Override
     public String title() {
-        return "Build image archive " + ArchiveType.displayPath(spec);
+        return "Build image archive " + ArchiveSpec.of(spec).displayPath();
     }
 
     @Override
@@ -41,7 +41,7 @@ record BuildArchive(
         if (archive.isComplete() && !(rebuild && archive.isManaged())) {
             return Entries.NONE;
         }
-        List<String> args = Values.textsOf(resolvedSpec, "build");
+        List<String> args = ArchiveSpec.of(resolvedSpec).build();
         if (args.isEmpty()) {
             throw new UserError(address + ": " + archive.file()
                     + " does not exist. Create the file, or set \"build\" to a command that creates it.");

@@ -17,7 +17,7 @@ record RemoveArchive(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Remove image archive " + ArchiveType.displayPath(spec);
+        return "Remove image archive " + ArchiveSpec.of(spec).displayPath();
     }
 
     @Override

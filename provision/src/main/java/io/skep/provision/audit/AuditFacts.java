@@ -1,5 +1,8 @@
 package io.skep.provision.audit;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -34,7 +37,7 @@ import java.util.TreeSet;
  * @param escalatableContainerIds the IDs of containers whose main process can gain new privileges, regardless of the current settings
  */
 public record AuditFacts(
-        Entries info,
+        EngineInfo info,
         Entries daemonJson,
         List<String> arguments,
         SortedMap<String, String> namedPaths,
@@ -44,12 +47,15 @@ public record AuditFacts(
         boolean separateDataRoot,
         List<String> sockets,
         List<String> managerListeners,
-        List<Entries> containers,
-        List<Entries> networks,
+        List<ContainerInspection> containers,
+        List<Overlay> networks,
         Set<String> sshContainerIds,
         Set<String> escalatableContainerIds) {
 
-    /** Maps dockerd's short flags to their long names. */
+    private static final SpecReader<EngineInfo> INFO = SpecReader.of(EngineInfo.class);
+private static final SpecReader<Overlay> NETWORK = SpecReader.of(Overlay.class);
+
+/** Maps dockerd's short flags to their long names. */
     private static final Map<String, String> SHORT_FLAGS = Map.of("-D", "--debug", "-H", "--host", "-l", "--log-level");
 
     /**
@@ -59,7 +65,20 @@ public record AuditFacts(
      */
     public record FilePermissions(int mode, String owner) {}
 
-    /** Parses the output of {@link AuditProbe#COMMAND}. */
+    /** What the probe prints from {@code docker info}. {@code trouble} is the swarm's error. */
+record EngineInfo(String version, String driver, String logging, List<String> security, boolean restore, boolean experimental, @Default("inactive") String swarm, boolean manager, long managers, String trouble, Cluster cluster) {
+record Cluster(@Named("Spec") ClusterSpec spec) {}
+
+record ClusterSpec(@Named("EncryptionConfig") Encryption encryption, @Named("CAConfig") CaConfig ca) {}
+
+record Encryption(@Named("AutoLockManagers") boolean autolock) {}
+
+record CaConfig(@Named("NodeCertExpiry") long nodeCertExpiryNanos) {}
+}
+
+record Overlay(@Default("?") String name, Entries options) {}
+
+/** Parses the output of {@link AuditProbe#COMMAND}. */
     static AuditFacts parse(String output) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
         output.lines().forEach(line -> {
@@ -67,7 +86,7 @@ public record AuditFacts(
             lines.computeIfAbsent(fields[0], _ -> new ArrayList<>()).add(fields.length == 2 ? fields[1] : "");
         });
         return new AuditFacts(
-                firstJsonObject(lines, "info"),
+                INFO.read(firstJsonObject(lines, "info")),
                 firstJsonObject(lines, "daemon"),
                 valuesOf(lines, "argument").stream()
                         .map(AuditFacts::expandShortFlag)
@@ -82,11 +101,9 @@ public record AuditFacts(
                 lines.containsKey("apart"),
                 valuesOf(lines, "socket"),
                 valuesOf(lines, "managers"),
-                valuesOf(lines, "container").stream()
-                        .map(JsonValues::parseEntries)
+                valuesOf(lines, "container").stream().map(JsonValues::parseEntries).map(ContainerInspection::of)
                         .toList(),
-                valuesOf(lines, "network").stream()
-                        .map(JsonValues::parseEntries)
+                valuesOf(lines, "network").stream().map(JsonValues::parseEntries).map(NETWORK::read)
                         .toList(),
                 new TreeSet<>(valuesOf(lines, "sshd")),
                 new TreeSet<>(valuesOf(lines, "free")));
@@ -94,19 +111,17 @@ public record AuditFacts(
 
     /** Returns whether an engine is running and responding. */
     boolean isEngineRunning() {
-        return Values.textOf(info, "version").filter(text -> !text.isEmpty()).isPresent();
+        return !info.version().isEmpty();
     }
 
     /** Returns whether the engine is, or was, a swarm node: its swarm state is anything but inactive. */
     boolean isInSwarm() {
-        return Values.textOf(info, "swarm")
-                .filter(state -> !state.equals("inactive"))
-                .isPresent();
+        return !info.swarm().equals("inactive");
     }
 
     /** Returns whether the engine reports a security option with the given prefix, such as {@code name=seccomp}. */
     boolean hasSecurityOption(String prefix) {
-        return Values.textsOf(info, "security").stream().anyMatch(option -> option.startsWith(prefix));
+        return info.security().stream().anyMatch(option -> option.startsWith(prefix));
     }
 
     /** Resolves a logical name or a path to a path, or returns empty if the file does not exist. */
@@ -125,6 +140,11 @@ public record AuditFacts(
         return Values.textOf(daemonJson, key)
                 .or(() -> flagValues("--" + key).stream().findFirst());
     }
+
+    /** Returns a list from daemon.json. */
+List<String> listSetting(String key) {
+return Values.textsOf(daemonJson, key);
+}
 
     /**
      * Returns whether a setting has a non-empty value in daemon.json or appears on the command line.

@@ -30,9 +30,7 @@ final class ContainerControls {
                             ? checkContainers(
                                     facts,
                                     "no profile",
-                                    container -> Values.textOf(container, "apparmor")
-                                            .filter(profile -> !profile.isEmpty() && !profile.equals("unconfined"))
-                                            .isEmpty())
+                                    container -> List.of("", "unconfined").contains(container.apparmor()))
                             : ControlResult.notApplicable("AppArmor is not enabled on the host")),
             CisControl.forEngine("5.3", "Containers have SELinux labels", ContainerControls::checkSelinux),
             forContainers(
@@ -52,7 +50,7 @@ final class ContainerControls {
                     facts -> checkContainers(
                             facts,
                             "running sshd",
-                            container -> facts.sshContainerIds().contains(ContainerInspection.id(container)))),
+                            container -> facts.sshContainerIds().contains(container.id()))),
             forContainers(
                     "5.8",
                     "Containers do not publish ports below 1024",
@@ -66,13 +64,13 @@ final class ContainerControls {
                     "5.10",
                     "Containers do not use the host network",
                     "on the host network",
-                    container -> ContainerInspection.sharesHostNamespace(container, "NetworkMode")
-                            || ContainerInspection.isOnNetwork(container, "host")),
+                    container -> container.host().networkMode().equals("host")
+                            || container.isOnNetwork("host")),
             forContainers(
                     "5.11",
                     "Containers have a memory limit",
                     "no limit",
-                    container -> ContainerInspection.numericSetting(container, "Memory") == 0),
+                    container -> container.host().memory() == 0),
             forContainers(
                     "5.12",
                     "Containers have CPU shares or a CPU limit",
@@ -82,7 +80,7 @@ final class ContainerControls {
                     "5.13",
                     "Containers have a read-only root file system",
                     "writable",
-                    container -> !ContainerInspection.isEnabled(container, "ReadonlyRootfs")),
+                    container -> !container.host().readonlyRootfs()),
             forContainers(
                     "5.14",
                     "Published ports are bound to a specific address",
@@ -97,12 +95,12 @@ final class ContainerControls {
                     "5.16",
                     "Containers do not share the host's PID namespace",
                     "in the host PID namespace",
-                    container -> ContainerInspection.sharesHostNamespace(container, "PidMode")),
+                    container -> container.host().pidMode().equals("host")),
             forContainers(
                     "5.17",
                     "Containers do not share the host's IPC namespace",
                     "in the host IPC namespace",
-                    container -> ContainerInspection.sharesHostNamespace(container, "IpcMode")),
+                    container -> container.host().ipcMode().equals("host")),
             forContainers(
                     "5.18",
                     "Containers have no access to host devices",
@@ -121,13 +119,13 @@ final class ContainerControls {
                     "5.21",
                     "Containers do not share the host's UTS namespace",
                     "in the host UTS namespace",
-                    container -> ContainerInspection.sharesHostNamespace(container, "UTSMode")),
+                    container -> container.host().utsMode().equals("host")),
             CisControl.forEngine("5.22", "Containers have a seccomp profile", facts -> {
                 boolean enabledByDefault = DaemonControls.hasDefaultSeccompProfile(facts);
                 return checkContainers(
                         facts,
                         "seccomp disabled",
-                        container -> ContainerInspection.isSeccompDisabled(container, enabledByDefault));
+                        container -> container.isSeccompDisabled(enabledByDefault));
             }),
             CisControl.manual("5.23", "`docker exec --privileged` is not used", REVIEW_AUDIT_LOG),
             CisControl.manual("5.24", "`docker exec --user=root` is not used", REVIEW_AUDIT_LOG),
@@ -135,9 +133,7 @@ final class ContainerControls {
                     "5.25",
                     "Containers use the default cgroup parent",
                     "custom cgroup parent",
-                    container -> Values.textOf(Values.entriesOf(container, "host"), "CgroupParent")
-                            .filter(group -> !group.isEmpty())
-                            .isPresent()),
+                    container -> !container.host().cgroupParent().isEmpty()),
             CisControl.forEngine("5.26", "Containers cannot gain new privileges", facts -> {
                 boolean enabledByDefault = facts.setting("no-new-privileges")
                         .filter("true"::equals)
@@ -145,16 +141,16 @@ final class ContainerControls {
                 return checkContainers(
                         facts,
                         "can gain privileges",
-                        container -> facts.escalatableContainerIds().contains(ContainerInspection.id(container))
-                                || ContainerInspection.hasSecurityOption(container, "no-new-privileges=false")
+                        container -> facts.escalatableContainerIds().contains(container.id())
+                                || container.hasSecurityOption("no-new-privileges=false")
                                 || (!enabledByDefault
-                                        && !ContainerInspection.hasSecurityOption(container, "no-new-privileges")));
+                                        && !container.hasSecurityOption("no-new-privileges")));
             }),
             forContainers(
                     "5.27",
                     "Containers have a health check",
                     "no health check",
-                    container -> !Values.boolOf(container, "health").orElse(false)),
+                    container -> !container.health()),
             CisControl.manual(
                     "5.28",
                     "Containers run the latest version of their image",
@@ -163,17 +159,17 @@ final class ContainerControls {
                     "5.29",
                     "Containers have a PIDs limit",
                     "no limit",
-                    container -> ContainerInspection.numericSetting(container, "PidsLimit") <= 0),
+                    container -> container.host().pidsLimit() <= 0),
             forContainers(
                     "5.30",
                     "Containers do not use the default bridge network",
                     "on the default bridge",
-                    container -> ContainerInspection.isOnNetwork(container, "bridge")),
+                    container -> container.isOnNetwork("bridge")),
             forContainers(
                     "5.31",
                     "Containers do not share the host's user namespace",
                     "in the host user namespace",
-                    container -> ContainerInspection.sharesHostNamespace(container, "UsernsMode")),
+                    container -> container.host().usernsMode().equals("host")),
             forContainers(
                     "5.32",
                     "Containers do not mount the Docker socket",
@@ -185,7 +181,7 @@ final class ContainerControls {
     private ContainerControls() {}
 
     /** Creates a control that fails if any running container matches the predicate. */
-    static CisControl forContainers(String number, String title, String problem, Predicate<Entries> violates) {
+    static CisControl forContainers(String number, String title, String problem, Predicate<ContainerInspection> violates) {
         return CisControl.forEngine(number, title, facts -> checkContainers(facts, problem, violates));
     }
 
@@ -197,14 +193,14 @@ final class ContainerControls {
                         facts,
                         "no SELinux label",
                         container ->
-                                !engineUsesSelinux || ContainerInspection.hasSecurityOption(container, "label=disable"))
+                                !engineUsesSelinux || container.hasSecurityOption("label=disable"))
                 : ControlResult.notApplicable("SELinux is not enabled on the host");
     }
 
-    private static ControlResult checkContainers(AuditFacts facts, String problem, Predicate<Entries> violates) {
+    private static ControlResult checkContainers(AuditFacts facts, String problem, Predicate<ContainerInspection> violates) {
         List<String> violators = facts.containers().stream()
                 .filter(violates)
-                .map(ContainerInspection::name)
+                .map(ContainerInspection::displayName)
                 .toList();
         if (facts.containers().isEmpty()) {
             return ControlResult.notApplicable("no containers are running");

@@ -25,7 +25,7 @@ final class DaemonControls {
                         !configured, configured ? "insecure-registries is set" : "insecure-registries is not set");
             }),
             CisControl.forSetting("2.6", "The storage driver is not aufs", "storage-driver", facts -> {
-                String driver = Values.textOf(facts.info(), "driver").orElse("");
+                String driver = facts.info().driver();
                 return ControlResult.of(!driver.equals("aufs"), "the storage driver is " + driver);
             }),
             CisControl.forEngine("2.7", "TCP clients must present a TLS certificate", DaemonControls::checkTls),
@@ -59,7 +59,7 @@ final class DaemonControls {
                     "2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
             CisControl.forSetting(
                     "2.15", "Containers keep running while the engine restarts", "live-restore", facts -> {
-                        boolean enabled = Values.boolOf(facts.info(), "restore").orElse(false);
+                        boolean enabled = facts.info().restore();
                         return facts.isInSwarm()
                                 ? ControlResult.notApplicable("swarm nodes do not support live-restore")
                                 : ControlResult.of(enabled, "live-restore is " + (enabled ? "on" : "off"));
@@ -70,7 +70,7 @@ final class DaemonControls {
                 return ControlResult.of(enabled, "system calls are " + (enabled ? "" : "not ") + "filtered");
             }),
             CisControl.forSetting("2.18", "Experimental features are disabled", "experimental", facts -> {
-                boolean enabled = Values.boolOf(facts.info(), "experimental").orElse(false);
+                boolean enabled = facts.info().experimental();
                 return ControlResult.of(!enabled, "experimental is " + (enabled ? "on" : "off"));
             }));
 
@@ -104,7 +104,7 @@ final class DaemonControls {
     private static ControlResult checkTls(AuditFacts facts) {
         // An address without a scheme is a TCP address.
         boolean listensOnTcp =
-                Stream.concat(facts.flagValues("--host").stream(), Values.textsOf(facts.daemonJson(), "hosts").stream())
+                Stream.concat(facts.flagValues("--host").stream(), facts.listSetting( "hosts").stream())
                                 .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
                         || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
         boolean verifiesClients =
@@ -120,13 +120,13 @@ final class DaemonControls {
 
     private static ControlResult checkBaseSize(AuditFacts facts) {
         boolean changed = Stream.concat(
-                        facts.arguments().stream(), Values.textsOf(facts.daemonJson(), "storage-opts").stream())
+                        facts.arguments().stream(), facts.listSetting( "storage-opts").stream())
                 .anyMatch(argument -> argument.contains("dm.basesize"));
         return ControlResult.of(!changed, "dm.basesize is " + (changed ? "" : "not ") + "set");
     }
 
     private static ControlResult checkLogDriver(AuditFacts facts) {
-        String driver = Values.textOf(facts.info(), "logging").orElse("");
+        String driver = facts.info().logging();
         return driver.equals("journald")
                 ? ControlResult.manual("logs go to journald; check whether the host forwards its journal")
                 : ControlResult.of(!LOCAL_LOG_DRIVERS.contains(driver), "the log driver is " + driver);

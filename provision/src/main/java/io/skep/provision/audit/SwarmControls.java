@@ -22,8 +22,8 @@ final class SwarmControls {
             forManager("7.3", "Overlay networks are encrypted", facts -> {
                 List<String> unencrypted = facts.networks().stream()
                         .filter(network ->
-                                !Values.entriesOf(network, "options").entries().containsKey("encrypted"))
-                        .map(ContainerInspection::name)
+                                !network.options().entries().containsKey("encrypted"))
+                        .map(AuditFacts.Overlay::name)
                         .toList();
                 return ControlResult.of(
                         unencrypted.isEmpty(),
@@ -36,9 +36,7 @@ final class SwarmControls {
                     "Sensitive data is stored in swarm secrets",
                     _ -> ControlResult.manual("skep cannot determine which data is sensitive")),
             forManager("7.5", "Autolock is enabled for managers", facts -> {
-                boolean autolock = Values.boolOf(
-                                Values.entriesOf(swarmSpec(facts), "EncryptionConfig"), "AutoLockManagers")
-                        .orElse(false);
+                boolean autolock = facts.info().cluster().spec().encryption().autolock();
                 return ControlResult.of(autolock, "autolock is " + (autolock ? "on" : "off"));
             }),
             forManager(
@@ -46,8 +44,7 @@ final class SwarmControls {
                     "The unlock key is rotated regularly",
                     _ -> ControlResult.manual("rotate it with swarm { rotate { unlock_key } }")),
             forManager("7.7", "Node certificates are rotated often enough", facts -> {
-                long validityNanos = Values.longOf(Values.entriesOf(swarmSpec(facts), "CAConfig"), "NodeCertExpiry")
-                        .orElse(0L);
+                long validityNanos = facts.info().cluster().spec().ca().nodeCertExpiryNanos();
                 return ControlResult.manual("certificates are valid for "
                         + Duration.ofNanos(validityNanos).toHours() + " hours; change this with swarm { cert_expiry }");
             }),
@@ -68,12 +65,12 @@ final class SwarmControls {
             if (!facts.isInSwarm()) {
                 return ControlResult.notApplicable("the host is not in a swarm");
             }
-            if (!Values.boolOf(facts.info(), "manager").orElse(false)) {
+            if (!facts.info().manager()) {
                 return ControlResult.notApplicable("checked on managers only");
             }
             // Without a leader, a manager reports zero managers and placeholder settings.
             boolean hasSwarmError =
-                    !Values.textOf(facts.info(), "trouble").orElse("").isEmpty();
+                    !facts.info().trouble().isEmpty();
             return hasSwarmError
                     ? ControlResult.manual("this manager cannot query the swarm right now")
                     : evaluator.apply(facts);
@@ -85,7 +82,7 @@ final class SwarmControls {
      * one failure, as three do.
      */
     private static ControlResult checkManagerCount(AuditFacts facts) {
-        long managers = Values.longOf(facts.info(), "managers").orElse(0L);
+        long managers = facts.info().managers();
         return ControlResult.of(
                 managers % 2 == 1 && managers <= MAX_MANAGERS,
                 Wording.count(managers, "manager") + ", fault tolerance " + (managers - 1) / 2);
@@ -103,7 +100,4 @@ final class SwarmControls {
                         : "listening on a specific address");
     }
 
-    private static Entries swarmSpec(AuditFacts facts) {
-        return Values.entriesOf(Values.entriesOf(facts.info(), "cluster"), "Spec");
-    }
 }

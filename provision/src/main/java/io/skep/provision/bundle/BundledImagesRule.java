@@ -1,5 +1,7 @@
 package io.skep.provision.bundle;
 
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
@@ -27,16 +29,16 @@ public final class BundledImagesRule implements PlanCheck {
     }
 
     static List<Diagnostic> findMissingImages(PlanContext planContext) {
-        Set<Address> engines = planContext.desiredAddresses("engine");
+        Set<Address> engines = planContext.desiredAddresses(Kinds.ENGINE);
         if (engines.isEmpty()) {
             return List.of(); // without engines, there is no bundle to check
         }
         Set<String> bundled = new TreeSet<>();
         for (Address engine : engines) {
-            Entries spec = planContext.spec(engine).orElse(Entries.NONE);
-            List<String> preloaded = Values.textsOf(spec, "preload");
+            EngineSpec spec = EngineSpec.of(planContext.spec(engine).orElse(Entries.NONE));
+            List<String> preloaded = spec.preload();
             boolean imagesKnown = !preloaded.isEmpty()
-                    || Values.textOf(Values.entriesOf(spec, "bundle"), "sha256").isPresent();
+                    || spec.bundled().sha256().isPresent();
             if (!imagesKnown
                     || !preloaded.stream()
                             .allMatch(reference -> LocalFile.partName(reference).isPresent())) {

@@ -1,5 +1,7 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -90,15 +92,15 @@ record CheckedHost(
             HostRequirements requirements,
             Supplier<Instant> clock)
             throws RemoteException, InterruptedException {
-        String name = Values.textOf(context.outputs(host), "name").orElse(host.label());
+        String name = HostOutputs.of(context.outputs(host)).nameOr(host);
         ReadOnlyConnection connection = context.connectReadOnly(host);
         HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), clock);
-        Entries engine = requirements.spec(host.engine()).orElse(Entries.NONE);
+        EngineSpec engine = requirements.engine(host);
         return new CheckedHost(
                 name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());
     }
 
-    private static List<Finding> findInstallProblems(String name, ReadOnlyConnection host, Entries engine)
+    private static List<Finding> findInstallProblems(String name, ReadOnlyConnection host, EngineSpec engine)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(host);
         Optional<EngineInstaller> installer = EngineSources.find(facts, engine);

@@ -1,5 +1,8 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.util.TreeMap;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -19,16 +22,12 @@ import java.util.SortedMap;
  */
 public record HostRequirements(SortedMap<Address, Resource> resources) {
 
-    private static final int DEFAULT_DATA_PATH_PORT = 4789;
     private static final long DEFAULT_MTU = 1500;
     private static final int MANAGEMENT_PORT = 2377;
 
     /** Returns the ports that must be open between nodes. */
     public List<SwarmPort> ports() {
-        int dataPathPort = swarmSpec()
-                .flatMap(spec -> Values.longOf(spec, "data_path_port"))
-                .orElse((long) DEFAULT_DATA_PATH_PORT)
-                .intValue();
+        int dataPathPort = TopologyFacts.Swarm.in(resources).dataPathPort();
         return List.of(
                 new SwarmPort("tcp", MANAGEMENT_PORT, true),
                 new SwarmPort("tcp", 7946, false),
@@ -41,8 +40,9 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
      * its advertised one.
      */
     List<SwarmPort> probeablePorts() {
-        boolean hasListenAddress = isSetOnAnyNode("listen_addr");
-        boolean hasDataPathAddress = isSetOnAnyNode("data_path_addr");
+        List<TopologyFacts.SwarmNode> nodes = resources.keySet().stream().filter(address -> address.is(Kinds.NODE)).map(this::node).toList();
+boolean hasListenAddress = nodes.stream().anyMatch(node -> node.listenAddr().isPresent());
+boolean hasDataPathAddress = nodes.stream().anyMatch(node -> node.dataPathAddr().isPresent());
         return ports().stream()
                 .filter(port ->
                         !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
@@ -51,12 +51,6 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     private static boolean isDataPathPort(SwarmPort port) {
         return port.protocol().equals("udp") && port.number() != 7946;
-    }
-
-    private boolean isSetOnAnyNode(String key) {
-        return resources.values().stream()
-                .anyMatch(resource -> resource.address().is(Kinds.NODE)
-                        && Values.textOf(resource.spec(), key).isPresent());
     }
 
     /**
@@ -71,21 +65,15 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
             return Optional.empty();
         }
         int mtu = smallest.get().getValue().mtu();
-        List<Resource> overlays = resources.values().stream()
-                .filter(resource -> resource.address().is(Kinds.NETWORK))
-                .filter(network -> Values.textOf(network.spec(), "driver")
-                        .orElse("overlay")
-                        .equals("overlay"))
-                .toList();
-        List<String> tooLarge = new ArrayList<>();
-        overlays.stream()
-                .filter(network -> Values.longOf(network.spec(), "mtu").orElse(DEFAULT_MTU) > mtu)
-                .forEach(network -> tooLarge.add(network.address().toString()));
-        boolean defaultIngress = DEFAULT_MTU > mtu
-                && overlays.stream()
-                        .noneMatch(network ->
-                                Values.boolOf(network.spec(), "ingress").orElse(false));
-        if (defaultIngress) {
+        SortedMap<Address, TopologyFacts.Network> overlays = overlays();
+List<String> tooLarge = new ArrayList<>();
+overlays.forEach((address, network) -> {
+if (network.mtu().orElse(DEFAULT_MTU) > mtu) {
+tooLarge.add(address.toString());
+}
+});
+boolean defaultIngress = DEFAULT_MTU > mtu && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress);
+if (defaultIngress) {
             tooLarge.add("the default ingress network");
         }
         return tooLarge.isEmpty()
@@ -101,19 +89,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */
     public HostChecks checks() {
-        List<String> pools = swarmSpec()
-                .map(spec -> Values.textsOf(spec, "default_addr_pool"))
-                .orElse(List.of());
-        List<String> subnets = new ArrayList<>();
-        resources.forEach((address, resource) -> {
-            boolean overlay = Values.textOf(resource.spec(), "driver")
-                    .filter(driver -> !driver.equals("overlay"))
-                    .isEmpty();
-            if (address.is(Kinds.NETWORK) && overlay) {
-                Values.textOf(resource.spec(), "subnet").ifPresent(subnets::add);
-            }
-        });
-        return HostChecks.of(pools, subnets);
+        return HostChecks.of(TopologyFacts.Swarm.in(resources).defaultAddrPool(), overlays().values().stream().flatMap(network -> network.subnet().stream()).toList());
     }
 
     /**
@@ -121,25 +97,31 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
      * the swarm.
      */
     public boolean isManager(Address host) {
-        return spec(host.node())
-                .flatMap(node -> Values.textOf(node, "role"))
-                .filter("worker"::equals)
-                .isEmpty();
+        return !node(host).isWorker();
     }
 
     /** Returns the configured data root of a host's engine, or an empty string if it is not set. */
     public String dataRoot(Address host) {
-        return spec(host.engine())
-                .flatMap(engine -> Values.textOf(engine, "data_root"))
-                .orElse("");
+        return engine(host).dataRoot().orElse("");
     }
 
-    /** Returns the desired configuration of a resource, or empty if the topology does not declare it. */
-    Optional<Entries> spec(Address address) {
-        return Optional.ofNullable(resources.get(address)).map(Resource::spec);
-    }
+EngineSpec engine(Address host) {
+return EngineSpec.of(spec(host.engine()));
+}
 
-    private Optional<Entries> swarmSpec() {
-        return spec(Address.of(Kinds.SWARM, "cluster"));
-    }
+TopologyFacts.SwarmNode node(Address host) {
+return TopologyFacts.SwarmNode.of(spec(host.node()));
+}
+
+private SortedMap<Address, TopologyFacts.Network> overlays() {
+TreeMap<Address, TopologyFacts.Network> overlays = new TreeMap<>();
+resources.keySet().stream().filter(address -> address.is(Kinds.NETWORK)).forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(network))));
+overlays.values().removeIf(network -> !network.isOverlay());
+return overlays;
+}
+
+/** A resource that the topology does not declare sets nothing. */
+private Entries spec(Address address) {
+return Optional.ofNullable(resources.get(address)).map(Resource::spec).orElse(Entries.NONE);
+}
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -69,13 +70,13 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
                 checked.inspection(),
                 context.outputs(host),
                 requirements.isManager(host));
-        Entries node = requirements.spec(host.node()).orElse(Entries.NONE);
-        boolean hasAdvertiseAddress = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
+        TopologyFacts.SwarmNode node = requirements.node(host);
+        boolean hasAdvertiseAddress = joins && !(node.rawAdvertiseAddr() instanceof Value.Nothing);
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
         String defaultAddress =
                 joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
         String address =
-                hasAdvertiseAddress ? Values.textOf(node, "advertise_addr").orElse("") : defaultAddress;
+                hasAdvertiseAddress ? node.advertiseAddr().orElse("") : defaultAddress;
         boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty()
                 || defaultEndpoint.localAddresses().contains(address);
         return isLocalAddress && IPV4.matcher(address).matches()

@@ -53,8 +53,7 @@ record PreflightChecks(
     /** Returns whether the host's engine uses an overlay storage driver, which is the default. */
     private boolean usesOverlayDriver(Address host) {
         return requirements
-                .spec(host.engine())
-                .flatMap(spec -> Values.textOf(spec, "storage_driver"))
+                .engine(host).storageDriver()
                 .filter(driver -> !driver.startsWith("overlay"))
                 .isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -47,8 +48,7 @@ public record ProbeEndpoint(
 
     /** Returns the private address from a host's outputs, falling back to its main address. */
     static String internalAddress(Entries outputs) {
-        return Values.textOf(outputs, "private_address")
-                .or(() -> Values.textOf(outputs, "address"))
+        return HostOutputs.of(outputs).internalAddress()
                 .orElse("");
     }
 }

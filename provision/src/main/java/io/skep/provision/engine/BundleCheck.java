@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -25,7 +26,7 @@ import java.util.Optional;
  * Checks that the bundle an engine needs exists, is intact and suits the host. The check runs during planning, before
  * anything is changed.
  */
-record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
+record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
 
     /**
      * Returns the {@code bundle} and {@code preload} attributes, expanded with the bundle's contents so that the plan
@@ -34,7 +35,7 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
      */
     static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
-        Optional<String> file = BundledEngine.bundlePath(desired.spec());
+        Optional<String> file = EngineSpec.of(desired.spec()).bundled().file();
         if (file.isEmpty()) {
             return PinnedSpec.NONE;
         }
@@ -42,13 +43,14 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
         Entries pinnedAttributes = Entries.NONE
                 .with(BundledEngine.BUNDLE_KEY, pinnedSpec.get(BundledEngine.BUNDLE_KEY))
                 .with(EngineSpec.PRELOAD, pinnedSpec.get(EngineSpec.PRELOAD));
-        if (BundledEngine.isExpanded(pinnedSpec) && isAlreadyInstalled(pinnedSpec, observed)) {
+        EngineSpec pinned = EngineSpec.of(pinnedSpec);
+if (BundledEngine.isExpanded(pinned) && observed instanceof Observed.Present(Entries values, Entries _) && isInstalled(pinned, EngineSpec.of(values))) {
             return new PinnedSpec(pinnedAttributes, List.of());
         }
         String subject = desired.address() + (desired.location().isEmpty() ? "" : " (" + desired.location() + ")");
         return new PinnedSpec(
                 pinnedAttributes,
-                new BundleCheck(context, pinnedSpec, context.directory().resolve(file.get()))
+                new BundleCheck(context, pinned, context.directory().resolve(file.get()))
                                 .findProblem(desired.address().host())
                                 .map(
                                         problem -> Diagnostic.error("Unusable bundle", subject + ": " + problem + ".")
@@ -58,17 +60,14 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
                                 .toList());
     }
 
-    private static boolean isAlreadyInstalled(Entries pinnedSpec, Observed observed) {
-        return observed instanceof Observed.Present(Entries values, Entries _)
-                && values.get(BundledEngine.BUNDLE_KEY).equals(pinnedSpec.get(BundledEngine.BUNDLE_KEY))
-                && Values.textsOf(values, EngineSpec.PRELOAD)
-                        .containsAll(Values.textsOf(pinnedSpec, EngineSpec.PRELOAD));
+    private static boolean isInstalled(EngineSpec pinned, EngineSpec observed) {
+return observed.bundle().equals(pinned.bundle()) && observed.preload().containsAll(pinned.preload());
     }
 
     private Optional<String> findProblem(Address host) throws InterruptedException {
         try (Bundle bundle = Bundle.open(file)) {
             bundle.verify();
-            if (BundledEngine.installsEngine(pinnedSpec)
+            if (pinned.comesFrom(EngineSource.BUNDLE)
                     && bundle.manifest().engine().isEmpty()) {
                 return Optional.of(file + " contains only images and no Docker Engine to install");
             }
@@ -89,9 +88,9 @@ record BundleCheck(ReadContext context, Entries pinnedSpec, Path file) {
             return Optional.of(file + " was built for " + architecture.dockerName()
                     + ", but the host's architecture is " + facts.architecture());
         }
-        return BundledEngine.installsEngine(pinnedSpec)
-                        && EngineSources.find(facts, pinnedSpec).isEmpty()
-                ? Optional.of(EngineSources.unsupportedReason(facts, pinnedSpec))
+        return pinned.comesFrom(EngineSource.BUNDLE)
+                        && EngineSources.find(facts, pinned).isEmpty()
+                ? Optional.of(EngineSources.unsupportedReason(facts, pinned))
                 : Optional.empty();
     }
 }

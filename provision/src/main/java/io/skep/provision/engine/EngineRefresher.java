@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
@@ -39,8 +40,16 @@ import java.util.stream.Stream;
 /**
  * Refreshes one engine from the files on its host and from the running daemon. Only the settings that appear in the
  * configuration or in the state are observed.
+ *
+ * @param requested the configured spec, or the spec in the state if the engine is being removed
+ * @param managedAttributes the union of the spec in the state and the configured spec
  */
-record EngineRefresher(ReadContext context, RefreshTarget target) {
+record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec requested, EngineSpec stored, Entries managedAttributes) {
+    EngineRefresher(ReadContext context, RefreshTarget target) {
+        this(context, target, EngineSpec.of(target.desired().or(target::stored).orElse(Entries.NONE)), EngineSpec.of(target.stored().orElse(Entries.NONE)), EngineSpec.union(target.stored().orElse(Entries.NONE), target.desired().orElse(Entries.NONE)));
+    }
+
+
 
     Observed refresh() throws InterruptedException {
         Address address = target.address().host();
@@ -50,7 +59,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
             case Observed.Foreign(String reason, var _) ->
                 new Observed.Unreachable(address + " is not managed by this topology: " + reason);
             case Observed.Present _ -> {
-                String name = Values.textOf(context.outputs(address), "name").orElse(address.label());
+                String name = HostOutputs.of(context.outputs(address)).nameOr(address);
                 try {
                     yield refresh(prefetch(context.connectReadOnly(address)), name);
                 } catch (RemoteException | UserError failure) {
@@ -63,7 +72,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     /** Reads what every refresh needs in one round trip. A read that is not listed here costs another. */
     private ReadOnlyConnection prefetch(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         List<Command> queries = new ArrayList<>(List.of(EngineStatusReader.COMMAND, HostFacts.COMMAND));
-        if (!(managedAttributes().get(EngineSpec.USERS) instanceof Value.Nothing)) {
+        if (!(managedAttributes.get(EngineSpec.USERS) instanceof Value.Nothing)) {
             queries.add(DockerGroup.READ_MEMBERS);
         }
         List<String> paths = new ArrayList<>(EngineFiles.READ_PATHS);
@@ -118,7 +127,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     private Entries outputs(EngineStatus status, EngineFiles files, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         Entries outputs = EngineOutputs.of(status, HostFacts.of(host));
-        return managedAttributes().get(EngineSpec.TLS) instanceof Entries
+        return managedAttributes.get(EngineSpec.TLS) instanceof Entries
                 ? EngineOutputs.withCertificateExpiry(outputs, files.tls().certificate())
                 : outputs;
     }
@@ -129,7 +138,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Entries withTls(Entries values, ReadOnlyConnection host, EngineFiles files)
             throws RemoteException, InterruptedException {
-        Optional<EngineTls> tls = EngineTls.of(managedAttributes(), host);
+        Optional<EngineTls> tls = EngineTls.of(EngineSpec.of(managedAttributes), host);
         boolean hasTlsFiles = !files.tls().socketDropIn().isEmpty()
                 || !files.tls().certificate().isEmpty();
         return tls.isEmpty() || !hasTlsFiles
@@ -146,29 +155,23 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
 
     /** Returns the values that the host's files hold for the managed attributes. */
     private Entries observedSettings(EngineFiles files) {
-        Entries managed = managedAttributes();
-        return DaemonSettings.observe(files.daemonJson(), managed)
+        
+        return DaemonSettings.observe(files.daemonJson(), managedAttributes)
                 .overlaidWith(ServiceDropIn.parse(
                         files.environmentFile(),
-                        Values.entriesOf(managed, "environment").entries().keySet()));
+                        EngineSpec.of(managedAttributes).environment().entries().keySet()));
     }
 
     /**
      * Overrides the storage settings with the values that the running engine reports, which may differ from its file.
      */
     private Entries withRunningValues(Entries values, EngineStatus.Running running) {
-        Set<String> names = managedAttributes().entries().keySet();
+        Set<String> names = managedAttributes.entries().keySet();
         Entries result = values;
         if (names.contains("storage_driver")) {
             result = result.with("storage_driver", Values.text(running.storageDriver()));
         }
         return names.contains("data_root") ? result.with("data_root", Values.text(running.dataRoot())) : result;
-    }
-
-    /** Returns the union of the spec in the state and the configured spec. */
-    private Entries managedAttributes() {
-        return EngineSpec.union(
-                target.stored().orElse(Entries.NONE), target.desired().orElse(Entries.NONE));
     }
 
     /**
@@ -177,13 +180,12 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Value observedVersion(EngineStatus status) {
         String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-        Optional<String> desired = requestedSpec().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
-        Optional<String> stored = target.stored().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
-        Optional<String> matching = Stream.of(desired, stored)
+        
+        Optional<String> matching = Stream.of(requested.version(), stored.version())
                 .flatMap(Optional::stream)
                 .filter(text -> EngineVersion.matches(text, version))
                 .findFirst();
-        return desired.<Value>map(_ -> Values.text(matching.orElse(version))).orElse(Value.NOTHING);
+        return requested.version().<Value>map(_ -> Values.text(matching.orElse(version))).orElse(Value.NOTHING);
     }
 
     /**
@@ -192,24 +194,19 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      */
     private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
             throws RemoteException, InterruptedException {
-        List<String> requestedArchives = requestedSpec()
-                .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
-                .orElse(List.of());
-        List<String> stored = target.stored()
-                .map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD))
-                .orElse(List.of());
-        if (requestedArchives.isEmpty()) {
+        
+        if (requested.preload().isEmpty()) {
             return Value.NOTHING;
         }
         if (status.daemon().isEmpty()) {
-            return Values.texts(stored);
+            return Values.texts(stored.preload());
         }
         PresentImages images = PresentImages.read(host, status);
         List<String> present = new ArrayList<>();
-        for (String archive : requestedArchives) {
+        for (String archive : requested.preload()) {
             if (LocalFile.exists(context.directory(), archive)
                     ? isLoaded(host, images, archive)
-                    : stored.contains(archive)) {
+                    : stored.preload().contains(archive)) {
                 present.add(archive);
             }
         }
@@ -221,12 +218,11 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
      * than {@code none}. Otherwise an engine from any source is accepted.
      */
     private Value observedSource(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        Optional<EngineSource> desired = requestedSpec().flatMap(EngineSource::of);
-        if (desired.isEmpty() || desired.get() == EngineSource.NONE) {
+        if (requested.source().isEmpty() || requested.comesFrom(EngineSource.NONE)) {
             return requestedValue(EngineSource.ATTRIBUTE);
         }
         return Values.text(EngineSources.detectOrigin(
-                        host, HostFacts.of(host), requestedSpec().orElse(Entries.NONE))
+                        host, HostFacts.of(host), requested)
                 .map(EngineSource::keyword)
                 .orElse("elsewhere"));
     }
@@ -238,15 +234,11 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     private Value observedSourceBlock(EngineSource source, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         Value requestedBlock = requestedValue(source.keyword());
-        boolean suppliesEngine =
-                requestedSpec().flatMap(EngineSource::of).filter(source::equals).isPresent();
-        if (!(requestedBlock instanceof Entries block) || !suppliesEngine) {
+        
+        if (!(requestedBlock instanceof Entries block) || !requested.comesFrom(source)) {
             return requestedBlock;
         }
-        Optional<EngineInstaller> installer =
-                EngineSources.find(HostFacts.of(host), requestedSpec().orElse(Entries.NONE));
-        return installer.isPresent()
-                        && host.query(installer.get().checkUpToDate()).isSuccess()
+        return EngineSources.find(HostFacts.of(host), requested).orElse(null) instanceof EngineInstaller.FromFile installer && host.query(installer.checkUpToDate()).isSuccess()
                 ? block
                 : block.with(EngineSource.SHA256, Values.text("another"));
     }
@@ -258,12 +250,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target) {
     }
 
     private Value requestedValue(String name) {
-        return requestedSpec().map(spec -> spec.get(name)).orElse(Value.NOTHING);
-    }
-
-    /** Returns the configured spec, or the spec in the state if the engine is being removed. */
-    private Optional<Entries> requestedSpec() {
-        return target.desired().or(target::stored);
+        return target.desired().or(target::stored).map(spec -> spec.get(name)).orElse(Value.NOTHING);
     }
 
     /**

@@ -1,5 +1,10 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.tls.SubjectAltNames;
+import io.skep.provision.engine.spec.ListenAddress;
+import java.util.Optional;
+import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
@@ -24,6 +29,8 @@ import java.util.stream.Stream;
  * side effects.
  */
 public final class EngineSpecReader {
+    private static final String URL_PATTERN = "(https?|file)://?[^\\s@'\"\\[\\]]+";
+
     private static final Set<String> FIELD_NAMES = fieldNames();
 
     private EngineSpecReader() {}
@@ -68,11 +75,12 @@ public final class EngineSpecReader {
                     .ifPresent(resource ->
                             problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
         }
-        Entries spec = read(body);
-        if (!(spec.get(Hardening.ATTRIBUTE) instanceof Nothing)) {
+        Entries values = read(body);
+EngineSpec spec = EngineSpec.of(values);
+        if (!(values.get(EngineSpec.HARDENING) instanceof Nothing)) {
             problems.add(Hardening.CANNOT_MERGE_ERROR);
         }
-        for (String option : Values.entriesOf(spec, "options").entries().keySet()) {
+        for (String option : spec.options().entries().keySet()) {
             if (option.equals("hosts")) {
                 problems.add(
                         "\"hosts\" in options conflicts with the engine's service unit. Use tls { listen } instead");
@@ -81,20 +89,20 @@ public final class EngineSpecReader {
                         + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
             }
         }
-        problems.addAll(SourceValidator.validate(spec));
-        problems.addAll(TlsValidator.validate(spec));
-        problems.addAll(Rootless.validate(spec));
-        Values.textsOf(spec, EngineSpec.USERS).stream()
+        problems.addAll(validateSource(values, spec));
+        problems.addAll(validateTls(spec));
+        problems.addAll(validateRootless(values, spec));
+        spec.users().stream()
                 .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))
                 .forEach(name -> problems.add("users contains \"" + name + "\", which is not a valid user name"));
-        Set<String> variables = Values.entriesOf(spec, "environment").entries().keySet();
+        Set<String> variables = spec.environment().entries().keySet();
         variables.stream()
                 .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
                 .forEach(name ->
                         problems.add("environment contains \"" + name + "\", which is not a valid variable name"));
         Set<String> proxyVariables = new TreeSet<>(ServiceDropIn.PROXY_VARIABLES.values());
         proxyVariables.retainAll(variables);
-        if (!Values.entriesOf(spec, "proxy").entries().isEmpty()) {
+        if (hasBlock(values, "proxy")) {
             proxyVariables.forEach(name ->
                     problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
         }
@@ -104,9 +112,126 @@ public final class EngineSpecReader {
     private static Set<String> fieldNames() {
         TreeSet<String> names = new TreeSet<>();
         Stream.concat(
-                        EngineBlock.SETTINGS.attributes().stream().map(Attribute::name),
-                        EngineBlock.SETTINGS.blocks().stream().map(Nested::name))
+                        EngineSpec.SCHEMA.attributes().stream().map(Attribute::name),
+                        EngineSpec.SCHEMA.blocks().stream().map(Nested::name))
                 .forEach(names::add);
         return names;
+    }
+
+    private static List<String> validateRootless(Entries values, EngineSpec spec) {
+        List<String> problems = new ArrayList<>();
+        spec.rootlessUser()
+                .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
+                .ifPresent(name ->
+                        problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
+        if (spec.isRootless() && spec.tls().isPresent()) {
+            problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH."
+                    + " Remove one of them");
+        }
+        if (spec.isRootless() && !Values.itemsOf(values, EngineSpec.USERS).isEmpty()) {
+            problems.add("rootless conflicts with users, because a rootless engine belongs to a single user."
+                    + " Remove one of them");
+        }
+        return problems;
+    }
+
+    private static boolean hasBlock(Entries values, String name) {
+        return values.get(name) instanceof Entries block && !block.entries().isEmpty();
+    }
+
+    private static List<String> validateSource(Entries values, EngineSpec spec) {
+List<String> problems = new ArrayList<>();
+spec.version()
+                .filter(text -> !EngineVersion.isValidConstraint(text))
+                .ifPresent(text ->
+                        problems.add("version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")"
+                                + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
+        if (hasBlock(values, EngineSource.REPOSITORY)) {
+if (!spec.comesFrom(EngineSource.DOCKER)) {
+                problems.add("the repository block applies only to Docker's packages. Set source = \"docker\"");
+            }
+            problems.addAll(validateRepository(spec.repository()));
+        }
+        for (EngineSource fileSource : List.of(EngineSource.ARCHIVE, EngineSource.SCRIPT)) {
+            if (spec.comesFrom(fileSource)) {
+                problems.addAll(validateFile(fileSource.keyword(), fileSource == EngineSource.ARCHIVE ? spec.archive() : spec.script()));
+            } else if (hasBlock(values, fileSource.keyword())) {
+                problems.add("the " + fileSource.keyword()
+                        + " block does not match the engine's source. Set source = \"" + fileSource.keyword() + "\"");
+            }
+        }
+        Entries bundle = spec.bundle();
+        if (spec.source().isEmpty() && !bundle.entries().isEmpty()) {
+            problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine,"
+                    + " or set another source to load only its images");
+        } else if ((spec.comesFrom(EngineSource.BUNDLE)
+                        || !bundle.entries().isEmpty())
+                && bundle.get(EngineSource.FILE) instanceof Value.Nothing) {
+            problems.add("bundle.file is required. Set it to the file that `skep bundle` created");
+        }
+        return problems;
+    }
+
+    private static List<String> validateRepository(EngineSpec.Repository repository) {
+        List<String> problems = new ArrayList<>();
+        Optional<String> url = repository.url();
+        Optional<String> fingerprint = repository.fingerprint();
+        if (url.isPresent() != fingerprint.isPresent()) {
+            problems.add("repository.url and repository.fingerprint must be set together."
+                    + " The signing key is trusted only if it matches the fingerprint");
+        }
+        url.filter(text -> !text.matches(URL_PATTERN))
+                .ifPresent(_ -> problems.add(
+                        "repository.url must be a URL such as \"https://mirror.example.org/docker/debian\"."
+                                + " Put credentials in /etc/apt/auth.conf.d on the host"));
+        fingerprint
+                .filter(text -> !text.replace(" ", "").matches("[0-9A-Fa-f]{40}"))
+                .ifPresent(text ->
+                        problems.add("repository.fingerprint must be 40 hexadecimal digits, but is \"" + text + "\""));
+        if (!repository.channel().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
+problems.add("repository.channel \"" + repository.channel() + "\" is not a valid channel name");
+}
+        return problems;
+    }
+
+    private static List<String> validateFile(String name, EngineSpec.SourceFile block) {
+        List<String> problems = new ArrayList<>();
+        Optional<String> url = block.url();
+        if (url.isPresent() == block.file().isPresent()) {
+            problems.add(
+                    name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
+        }
+        url.filter(text -> !text.matches(URL_PATTERN))
+                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
+                        + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
+        if (!block.sha256().matches("[0-9A-Fa-f]{64}")) {
+            problems.add(name
+                    + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
+        }
+        return problems;
+    }
+
+    private static List<String> validateTls(EngineSpec spec) {
+        List<String> problems = new ArrayList<>();
+        if (spec.tls().isEmpty()) {
+            return problems;
+        }
+        if (spec.tls().get().get(EngineSpec.LISTEN) instanceof Value.Nothing) {
+            problems.add("tls.listen is required. Set listen = \"0.0.0.0:2376\", or use one of the host's addresses");
+        }
+        spec.listener().listen()
+                .filter(listen -> ListenAddress.parse(listen).isEmpty())
+                .ifPresent(listen -> problems.add("tls.listen \"" + listen
+                        + "\" is not valid. Use an IP address of the host with an optional port, such as"
+                        + " \"10.0.0.5:2376\", or \"0.0.0.0\" for all addresses"));
+        spec.listener().sans().stream()
+                .filter(name -> !SubjectAltNames.isValid(name))
+                .forEach(name -> problems.add(
+                        "tls.sans contains \"" + name + "\", which is neither a host name nor an IP address"));
+        spec.options().entries().keySet().stream()
+                .filter(DaemonSettings::isTlsKey)
+                .forEach(option ->
+                        problems.add("\"" + option + "\" in options conflicts with the tls block. Remove one of them"));
+        return problems;
     }
 }

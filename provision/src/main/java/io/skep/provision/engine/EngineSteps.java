@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -86,7 +87,7 @@ public final class EngineSteps {
                 : differences.stream()
                         .map(difference -> partOf(topLevelAttribute(difference)))
                         .collect(Collectors.toCollection(() -> EnumSet.noneOf(EnginePart.class)));
-        if (!previousVersion.isEmpty() && EngineSpec.rollsBack(update.after())) {
+        if (!previousVersion.isEmpty() && EngineSpec.of(update.after()).rollsBack()) {
             parts.add(EnginePart.BINARIES); // an interrupted upgrade may still need a rollback
         }
         boolean renewCertificate =
@@ -97,7 +98,7 @@ public final class EngineSteps {
                 update.before(),
                 new ChangeScope(parts, false, renewCertificate, nodeAddress, previousVersion));
         boolean drained = !nodeAddress.isEmpty()
-                && Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
+                && EngineSpec.of(update.before()).running()
                 && differences.stream().anyMatch(EngineSteps::requiresRestart);
         return steps.stream()
                 .map(step -> drained && step instanceof ConfigureEngine configure && isRollbackDetectable(configure)
@@ -150,7 +151,7 @@ public final class EngineSteps {
         Set<EnginePart> parts = scope.parts();
         List<Step> steps = new ArrayList<>();
         boolean userChanges = !spec.get(EngineSpec.ROOTLESS).equals(before.get(EngineSpec.ROOTLESS));
-        if (userChanges || (Rootless.isRequested(spec) && parts.contains(EnginePart.BINARIES))) {
+        if (userChanges || (EngineSpec.of(spec).isRootless() && parts.contains(EnginePart.BINARIES))) {
             steps.add(new ChangeEngineUser(address, spec));
         }
         if (parts.contains(EnginePart.BINARIES)) {
@@ -198,17 +199,15 @@ public final class EngineSteps {
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
-        Entries outputs = context.observed(address) instanceof Observed.Present(Entries _, Entries observed)
-                ? observed
-                : Entries.NONE;
+        EngineOutputs outputs = EngineOutputs.of(context.observed(address) instanceof Observed.Present(Entries _, Entries observed) ? observed : Entries.NONE);
         Optional<String> interruptedVersion = context.isPending(address)
-                ? Values.textOf(outputs, EngineOutputs.PREVIOUS_VERSION).filter(text -> !text.isEmpty())
+                ? outputs.previousVersion().filter(text -> !text.isEmpty())
                 : Optional.empty();
         Optional<String> runningVersion =
-                Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
-                        ? Values.textOf(outputs, "version")
+                EngineSpec.of(update.before()).running()
+                        ? outputs.version()
                         : Optional.empty();
-        return Values.textOf(update.after(), EngineSpec.VERSION)
+        return EngineSpec.of(update.after()).version()
                 .flatMap(desired -> interruptedVersion
                         .or(() -> runningVersion)
                         .filter(candidate -> !EngineVersion.matches(desired, candidate)))
@@ -223,7 +222,7 @@ public final class EngineSteps {
             return List.of();
         }
         Step unconfigure = new UnconfigureEngine(address, before);
-        boolean uninstalls = Values.textOf(before, EngineSpec.ON_DESTROY).equals(Optional.of(EngineSpec.UNINSTALL));
+        boolean uninstalls = EngineSpec.of(before).onDestroy() == EngineSpec.OnDestroy.UNINSTALL;
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
     }
 

@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.archive.ArchiveSpec;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
@@ -121,8 +122,8 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
      * @param range the source range of the engine's options, or of its block
      */
     public static void validateSwarmMember(Resource engine, SourceRange range, Diagnostics diagnostics) {
-        Entries options = Values.entriesOf(engine.spec(), "options");
-        if (Values.boolOf(options, "live-restore").orElse(false)) {
+        EngineSpec spec = EngineSpec.of(engine.spec());
+        if (spec.knownOptions().liveRestore()) {
             Address host = engine.address().host();
             diagnostics.add(Diagnostic.error(
                             "live-restore is incompatible with swarm mode",
@@ -131,15 +132,15 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
                     .withHint(
                             "Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
-        String version = Values.textOf(engine.spec(), EngineSpec.VERSION).orElse("");
-        if (FirewallBackend.isRefusedInSwarm(key -> option(options, key), version)) {
+        
+        if (FirewallBackend.isRefusedInSwarm(key -> option(spec.options(), key), spec.version().orElse(""))) {
             diagnostics.add(Diagnostic.error(
                             "The nftables firewall backend is incompatible with swarm mode",
                             engine.address().host() + " is a swarm node, so its engine cannot use that backend.",
                             range)
                     .withHint(FirewallBackend.REMEDY + "."));
         }
-        if (Rootless.isRequested(engine.spec())) {
+        if (spec.isRootless()) {
             diagnostics.add(Diagnostic.error(
                             "A rootless engine cannot join a swarm",
                             engine.address().host() + " is a swarm node, and overlay networks require root.",
@@ -266,8 +267,8 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
             return List.of();
         }
         return plannedSpec(dependencyChange)
-                .flatMap(archive -> Values.textOf(archive, "file"))
-                .filter(Values.textsOf(desired, EngineSpec.PRELOAD)::contains)
+                .flatMap(archive -> ArchiveSpec.of(archive).file())
+                .filter(EngineSpec.of(desired).preload()::contains)
                 .map(file ->
                         new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()

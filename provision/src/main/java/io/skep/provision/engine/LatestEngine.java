@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
@@ -24,7 +25,7 @@ public final class LatestEngine {
     public static String findVersion(String host, Connection connection, String id)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
-        EngineInstaller installer = EngineSources.require(host, facts, Entries.NONE);
+        EngineInstaller installer = EngineSources.require(host, facts, EngineSpec.NONE);
         CommandResult result = connection.runDetached(id, installer.prepare(facts, true), _ -> {});
         List<String> versions = installer.parseVersions(
                 connection.query(installer.listVersions()).stdout());

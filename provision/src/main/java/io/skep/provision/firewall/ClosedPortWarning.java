@@ -1,6 +1,7 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -15,19 +16,19 @@ public final class ClosedPortWarning implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        List<Entries> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
+        List<FirewallSpec> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
                 .flatMap(firewall -> context.spec(firewall).stream())
-                .filter(spec -> spec.entries().containsKey(FirewallBlock.SWARM_PORTS))
+                .map(FirewallSpec::of).filter(spec -> !spec.swarmPorts().isEmpty())
                 .toList();
         if (firewalls.isEmpty()) {
             return List.of();
         }
         List<FirewallPort> open = firewalls.stream()
-                .flatMap(spec -> FirewallBlock.allowBlocks(spec).stream())
-                .flatMap(allow -> FirewallPort.listOf(allow, FirewallBlock.PORTS).stream())
+                .flatMap(spec -> spec.allow().stream())
+                .flatMap(allow -> FirewallPort.listOf(allow.ports()).stream())
                 .toList();
         List<Diagnostic> warnings = new ArrayList<>();
-        for (Address service : context.desiredAddresses("service")) {
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             List<String> closed = publishedPorts(context.spec(service).orElse(Entries.NONE)).stream()
                     .filter(port -> open.stream().noneMatch(range -> range.contains(port)))
                     .map(port -> "\"" + port.numbers() + "/" + port.protocol() + "\"")

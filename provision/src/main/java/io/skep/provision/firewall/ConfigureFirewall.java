@@ -34,7 +34,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
         if (!problems.isEmpty()) {
             throw new UserError(address + ": " + String.join("; ", problems));
         }
-        Entries resolved = context.resolve(spec);
+        FirewallSpec resolved = FirewallSpec.of(context.resolve(spec));
         Connection host = context.connect(target());
         FirewallStatus status = FirewallStatus.read(host, target(), context.outputs(target()));
         HostFacts facts = HostFacts.of(host);
@@ -47,14 +47,14 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
         }
         FirewallScripts.requireSuccess(host.run(FirewallScripts.INSTALL), target(), "cannot install the firewall");
         Members.write(
-                host, target(), FirewallType.isMember(resolved) ? Members.current(context, Set.of()) : new TreeSet<>());
+                host, target(), resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
         CommandResult trial = host.run(FirewallScripts.withFile(FirewallScripts.TRY, Ruleset.render(resolved, status)));
         FirewallScripts.requireSuccess(
                 trial,
                 target(),
                 "cannot load the firewall rules, which need a kernel with nf_tables and connection tracking");
         confirm(host, trial.stdout().strip());
-        return FirewallType.outputs(FirewallType.isMember(resolved));
+        return FirewallType.outputs(resolved.member());
     }
 
     private void installNftables(ApplyContext context, Connection host, HostFacts facts)

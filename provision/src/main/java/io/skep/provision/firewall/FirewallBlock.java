@@ -1,5 +1,6 @@
 package io.skep.provision.firewall;
 
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
@@ -97,16 +98,12 @@ public final class FirewallBlock implements NestedBlockType {
         if (firewalls.isEmpty()) {
             return;
         }
-        List<Resource> members = ofKinds(resources, Set.of("node", "legacy_swarm"));
+        List<Resource> members = ofKinds(resources, Set.of(Kinds.NODE, Kinds.LEGACY_SWARM));
         Set<Address> memberFirewalls = members.stream()
                 .map(member -> member.address().as(FirewallType.KIND))
                 .filter(firewall -> resources.get(firewall) != null)
                 .collect(Collectors.toSet());
-        long dataPathPort = ofKinds(resources, Set.of("swarm")).stream()
-                .flatMap(swarm -> Values.longOf(swarm.spec(), "data_path_port").stream())
-                .filter(port -> port > 0)
-                .findFirst()
-                .orElse(4789L);
+        int dataPathPort = TopologyFacts.Swarm.in(resources).dataPathPort();
         for (Resource firewall : firewalls) {
             Address address = firewall.address();
             Entries spec = firewall.spec().with(MEMBER, Values.bool(memberFirewalls.contains(address)));
@@ -115,8 +112,7 @@ public final class FirewallBlock implements NestedBlockType {
                 spec = spec.with(SWARM_PORTS, swarmPorts(node.spec(), dataPathPort));
             }
             Value tlsPort = Optional.ofNullable(resources.get(address.engine()))
-                    .flatMap(engine -> tlsPort(engine.spec()))
-                    .<Value>map(Values::number)
+                    .flatMap(engine -> EngineSpec.of(engine.spec()).listenAddress()).<Value>map(listen -> Values.number(listen.port()))
                     .orElse(Value.NOTHING);
             resources.put(address, firewall.withSpec(spec.with(TLS_PORT, tlsPort)));
         }
@@ -129,7 +125,10 @@ public final class FirewallBlock implements NestedBlockType {
     static List<String> problems(Entries spec) {
         List<String> problems = new ArrayList<>();
         checkSources(spec, SSH_FROM, problems);
-        for (Entries allow : allowBlocks(spec)) {
+        for (Value item : Values.itemsOf(spec, ALLOW)) {
+if (!(Values.revealed(item) instanceof Entries allow)) {
+continue;
+}
             checkSources(allow, FROM, problems);
             check(
                     allow,
@@ -142,14 +141,6 @@ public final class FirewallBlock implements NestedBlockType {
             }
         }
         return problems;
-    }
-
-    static List<Entries> allowBlocks(Entries spec) {
-        return Values.itemsOf(spec, ALLOW).stream()
-                .map(Values::revealed)
-                .filter(Entries.class::isInstance)
-                .map(Entries.class::cast)
-                .toList();
     }
 
     private static void checkSources(Entries block, String attribute, List<String> problems) {
@@ -185,13 +176,9 @@ public final class FirewallBlock implements NestedBlockType {
                 && Values.itemsOf(block, attribute).isEmpty();
     }
 
-    private static Optional<Long> tlsPort(Entries engine) {
-        return EngineSpec.listenAddress(engine).map(listen -> (long) listen.port());
-    }
-
     /** Workers open the manager port too, so that a promotion needs no change to the firewall. */
-    private static Value swarmPorts(Entries node, long dataPathPort) {
-        String managerPort = Values.textOf(node, "listen_addr")
+    private static Value swarmPorts(Entries node, int dataPathPort) {
+        String managerPort = TopologyFacts.SwarmNode.of(node).listenAddr()
                 .map(WITH_PORT::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))

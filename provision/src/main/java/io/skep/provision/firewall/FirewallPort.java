@@ -26,9 +26,9 @@ record FirewallPort(String protocol, int first, int last) {
                 : Optional.of(new FirewallPort(Objects.requireNonNullElse(matcher.group(3), "tcp"), first, last));
     }
 
-    /** Returns the valid ports in a list attribute. */
-    static List<FirewallPort> listOf(Entries entries, String attribute) {
-        return Values.textsOf(entries, attribute).stream()
+    /** Returns the valid ports in a list. */
+    static List<FirewallPort> listOf(List<String> texts) {
+        return texts.stream()
                 .flatMap(text -> parse(text).stream())
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.skep.provision.firewall;
 
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -70,8 +72,8 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
         if (ports.isEmpty()) {
             ports.add(22L);
         }
-        if (!Values.textOf(hostOutputs, "address").orElse("").startsWith("127.")) {
-            Values.textOf(hostOutputs, "port").map(Long::valueOf).ifPresent(ports::add);
+        if (!HostOutputs.of(hostOutputs).address().orElse("").startsWith("127.")) {
+            TopologyFacts.Host.of(hostOutputs).port().ifPresent(ports::add);
         }
         return ports;
     }

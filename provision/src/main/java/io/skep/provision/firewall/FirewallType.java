@@ -61,10 +61,6 @@ public final class FirewallType extends OnHostType {
         return Entries.NONE.with(FirewallBlock.MEMBER, Values.bool(member));
     }
 
-    static boolean isMember(Entries specOrOutputs) {
-        return Values.boolOf(specOrOutputs, FirewallBlock.MEMBER).orElse(false);
-    }
-
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
@@ -76,10 +72,11 @@ public final class FirewallType extends OnHostType {
     private static Observed observe(ReadContext context, RefreshTarget target, FirewallStatus status) {
         Entries stored = target.spec();
         Optional<Entries> applied = Stream.concat(Stream.of(stored), target.desired().stream())
-                .filter(spec -> status.hasFile("rules", FirewallScripts.file(Ruleset.render(spec, status))))
+                .filter(spec -> status.hasFile("rules", FirewallScripts.file(Ruleset.render(FirewallSpec.of(spec), status))))
                 .findFirst();
         Entries values = applied.orElse(stored);
-        SortedSet<String> members = isMember(values) ? Members.recorded(context, Set.of()) : new TreeSet<>();
+        boolean member = FirewallSpec.of(values).member();
+SortedSet<String> members = member ? Members.recorded(context, Set.of()) : new TreeSet<>();
         Value summary;
         if (!status.has("loaded")) {
             summary = Values.text("not loaded");
@@ -92,7 +89,7 @@ public final class FirewallType extends OnHostType {
         } else {
             summary = status.has("enabled") ? FirewallBlock.ACTIVE : Values.text("disabled at boot");
         }
-        return new Observed.Present(values.with(FirewallBlock.STATUS, summary), outputs(isMember(values)));
+        return new Observed.Present(values.with(FirewallBlock.STATUS, summary), outputs(member));
     }
 
     @Override

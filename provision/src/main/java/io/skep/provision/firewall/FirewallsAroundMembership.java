@@ -1,5 +1,6 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -44,13 +45,13 @@ public final class FirewallsAroundMembership implements OrderRule {
         order(graph, configurations, revocations);
         if (!removals.isEmpty() && context.desiredAddresses(MemberType.KIND).isEmpty()) {
             // Nothing admits a new node to the last firewalls, so it waits until they are gone.
-            order(graph, removals, stepsOf(graph, "node", node -> context.change(node) instanceof Change.Create));
+            order(graph, removals, stepsOf(graph, Kinds.NODE, node -> context.change(node) instanceof Change.Create));
         }
         if (!configurations.isEmpty()) {
             order(
                     graph,
                     configurations,
-                    stepsOf(graph, "swarm", swarm -> context.change(swarm) instanceof Change.Create));
+                    stepsOf(graph, Kinds.SWARM, swarm -> context.change(swarm) instanceof Change.Create));
         }
         return List.of();
     }
@@ -63,7 +64,7 @@ public final class FirewallsAroundMembership implements OrderRule {
             Predicate<Address> mustLeaveFirst = node -> context.change(node) instanceof Change.Delete
                     && (node.equals(own)
                             || (staysInSwarm && context.observed(node.as(MemberType.KIND)) instanceof Observed.Absent));
-            order(graph, stepsOf(graph, "node", mustLeaveFirst), List.of(configuration));
+            order(graph, stepsOf(graph, Kinds.NODE, mustLeaveFirst), List.of(configuration));
         }
     }
 
@@ -87,7 +88,7 @@ public final class FirewallsAroundMembership implements OrderRule {
 
     private static List<Node> stepsOf(StepGraph graph, String kind, Predicate<Address> filter) {
         return graph.steps().stream()
-                .filter(node -> node.step().address().kind().equals(kind)
+                .filter(node -> node.step().address().is(kind)
                         && filter.test(node.step().address()))
                 .toList();
     }

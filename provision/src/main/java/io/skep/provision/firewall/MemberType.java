@@ -32,7 +32,7 @@ public final class MemberType implements ResourceType, Diffing, Rehearsable {
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = "firewall_member";
 
-    static final List<String> NODE_ADDRESSES = List.of("advertise_addr", "data_path_addr");
+    private static final List<String> NODE_ADDRESSES = List.of("advertise_addr", "data_path_addr");
 
     private static final String ADMITTED = "admitted";
 
@@ -95,7 +95,7 @@ public final class MemberType implements ResourceType, Diffing, Rehearsable {
                             context.connectReadOnly(host),
                             host,
                             target.desired().get())
-                    .equals(new TreeSet<>(Values.textsOf(target.outputs(), Members.ADDRESSES)));
+                    .equals(new TreeSet<>(Members.Outputs.of(target.outputs()).addresses().orElse(List.of())));
         } catch (RemoteException | UserError reportedByEngine) {
             // Every member has an engine, whose refresh reports the unreachable host.
             return false;

@@ -1,5 +1,9 @@
 package io.skep.provision.firewall;
 
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.schema.SpecReader;
+import java.util.Optional;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.net.Cidr;
@@ -36,7 +40,16 @@ final class Members {
             Pattern.compile("\\d+:\\s+([^\\s@]+)\\S*\\s+inet6?\\s+([^\\s/]+).* scope global(?!.* temporary).*");
     private static final Pattern DOCKER_BRIDGE = Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}");
 
-    private Members() {}
+    /** The outputs of a member. The addresses are empty until it is admitted. */
+record Outputs(Optional<List<String>> addresses) {
+private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
+
+static Outputs of(Entries outputs) {
+return READER.read(outputs);
+}
+}
+
+private Members() {}
 
     /**
      * Returns the addresses from which a member's packets may arrive: those of its interfaces, since its routes choose
@@ -54,8 +67,10 @@ final class Members {
                 .filter(line ->
                         line.matches() && !DOCKER_BRIDGE.matcher(line.group(1)).matches())
                 .forEach(line -> candidates.add(line.group(2)));
-        Values.textOf(context.outputs(host), "private_address").ifPresent(candidates::add);
-        MemberType.NODE_ADDRESSES.forEach(name -> Values.textOf(spec, name).ifPresent(candidates::add));
+        HostOutputs.of(context.outputs(host)).privateAddress().ifPresent(candidates::add);
+        TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(spec);
+node.advertiseAddr().ifPresent(candidates::add);
+node.dataPathAddr().ifPresent(candidates::add);
         return literals(candidates);
     }
 
@@ -64,7 +79,7 @@ final class Members {
         TreeSet<String> addresses = new TreeSet<>();
         context.outputs(MemberType.KIND).forEach((member, outputs) -> {
             if (!excluded.contains(member)) {
-                addresses.addAll(Values.textsOf(outputs, ADDRESSES));
+                Outputs.of(outputs).addresses().ifPresent(addresses::addAll);
             }
         });
         return addresses;
@@ -78,9 +93,9 @@ final class Members {
         List<String> addresses = new ArrayList<>(recorded(context, excluded));
         context.outputs(Kinds.NODE).forEach((node, outputs) -> {
             Address member = node.as(MemberType.KIND);
-            if (!excluded.contains(member) && context.outputs(member).get(ADDRESSES) instanceof Value.Nothing) {
-                Values.textOf(outputs, "address").ifPresent(addresses::add);
-                Values.textOf(context.outputs(node.host()), "private_address").ifPresent(addresses::add);
+            if (!excluded.contains(member) && Outputs.of(context.outputs(member)).addresses().isEmpty()) {
+                TopologyFacts.SwarmNode.of(outputs).address().ifPresent(addresses::add);
+                HostOutputs.of(context.outputs(node.host())).privateAddress().ifPresent(addresses::add);
             }
         });
         return literals(addresses);
@@ -91,7 +106,7 @@ final class Members {
             throws RemoteException, InterruptedException {
         for (Address firewall : firewalls) {
             Address host = firewall.host();
-            if (FirewallType.isMember(context.outputs(firewall)) && !isStillDown(context, firewall)) {
+            if (FirewallSpec.of(context.outputs(firewall)).member() && !isStillDown(context, firewall)) {
                 write(context.connect(host), host, addresses);
             }
         }

@@ -23,7 +23,7 @@ final class Ruleset {
     private Ruleset() {}
 
     /** Returns the table for a spec whose values are known and valid. Its sets of members are empty. */
-    static String render(Entries spec, FirewallStatus host) {
+    static String render(FirewallSpec spec, FirewallStatus host) {
         // Declaring the table first lets the deletion succeed if it is missing. nft applies a file atomically.
         return """
                 # Managed by skep. Edit the host's firewall block instead.
@@ -58,19 +58,19 @@ final class Ruleset {
     }
 
     /** Only an allow block that names a swarm port opens it to others. A range that includes it does not. */
-    private static List<String> swarmRules(Entries spec) {
-        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec, FirewallBlock.SWARM_PORTS);
+    private static List<String> swarmRules(FirewallSpec spec) {
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts());
         List<String> rules = new ArrayList<>(fromMembers("accept"));
         rules.addAll(allowRules(spec, swarmPorts::contains, Ruleset::destination));
         rules.add("drop");
         return rules;
     }
 
-    private static List<String> inputRules(Entries spec, FirewallStatus host) {
+    private static List<String> inputRules(FirewallSpec spec, FirewallStatus host) {
         List<String> rules =
                 new ArrayList<>(List.of("type filter hook input priority -10; policy drop;", "iifname \"lo\" accept"));
         // These precede the rule for established connections, so that a former member loses those too.
-        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec, FirewallBlock.SWARM_PORTS);
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts());
         swarmPorts.forEach(port -> rules.add(destination(port) + " jump swarm"));
         if (!swarmPorts.isEmpty()) {
             rules.addAll(fromMembers("meta l4proto 50 accept")); // ESP carries encrypted overlay networks
@@ -82,11 +82,11 @@ final class Ruleset {
                 "ip6 daddr fe80::/10 udp dport 546 accept", // DHCPv6; a server or relay may answer from any address
                 "jump from_containers"));
         TreeSet<Long> adminPorts = new TreeSet<>(host.sshPorts());
-        Values.longOf(spec, FirewallBlock.TLS_PORT).ifPresent(port -> {
+        spec.tlsPort().ifPresent(port -> {
             adminPorts.add(port);
             rules.addAll(fromMembers("tcp dport " + port + " accept"));
         });
-        for (String source : sources(spec, FirewallBlock.SSH_FROM)) {
+        for (String source : sources(spec.sshFrom(), spec.rawSshFrom())) {
             adminPorts.forEach(port -> rules.add(source + "tcp dport " + port + " accept"));
         }
         rules.addAll(allowRules(spec, _ -> true, Ruleset::destination));
@@ -99,7 +99,7 @@ final class Ruleset {
      * a container's address, which is how a bridge in gateway mode {@code routed} publishes ports. The control script
      * fills the chain {@code direct} with the bridges that stay closed to such packets.
      */
-    private static List<String> forwardRules(Entries spec) {
+    private static List<String> forwardRules(FirewallSpec spec) {
         List<String> rules = new ArrayList<>(List.of(
                 "type filter hook forward priority -10; policy accept;",
                 "ct state established,related accept",
@@ -115,11 +115,11 @@ final class Ruleset {
     }
 
     private static List<String> allowRules(
-            Entries spec, Predicate<FirewallPort> filter, Function<FirewallPort, String> match) {
+            FirewallSpec spec, Predicate<FirewallPort> filter, Function<FirewallPort, String> match) {
         List<String> rules = new ArrayList<>();
-        for (Entries allow : FirewallBlock.allowBlocks(spec)) {
-            for (String source : sources(allow, FirewallBlock.FROM)) {
-                FirewallPort.listOf(allow, FirewallBlock.PORTS).stream()
+        for (FirewallSpec.Allow allow : spec.allow()) {
+            for (String source : sources(allow.from(), allow.rawFrom())) {
+                FirewallPort.listOf(allow.ports()).stream()
                         .filter(filter)
                         .forEach(port -> rules.add(source + match.apply(port) + " accept"));
             }
@@ -128,10 +128,10 @@ final class Ruleset {
     }
 
     /** Returns the start of a rule for each source, or one empty start if the attribute is not set. */
-    private static List<String> sources(Entries block, String attribute) {
-        return block.get(attribute) instanceof Value.Nothing
+    private static List<String> sources(List<String> known, Value attribute) {
+        return attribute instanceof Value.Nothing
                 ? List.of("")
-                : Values.textsOf(block, attribute).stream()
+                : known.stream()
                         .flatMap(text -> Cidr.parseBlockOrAddress(text).stream())
                         .sorted()
                         .map(cidr -> (cidr.isIpv6() ? "ip6" : "ip") + " saddr " + cidr.toCompressedString() + " ")

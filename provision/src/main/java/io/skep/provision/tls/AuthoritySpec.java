@@ -1,5 +1,8 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Attribute;
@@ -16,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Defines the spec of the CA resource, and the attribute names that it shares with client and engine specs. */
-final class AuthoritySpec {
+/** The spec of the CA resource, and the attribute names that it shares with client and engine specs. */
+record AuthoritySpec(KeyType keyType, @Default("87600h") Duration valid, Duration overlap, Optional<CustomCa> ca, String rotation, Optional<String> servers) {
 
     static final String KEY_TYPE = "key_type";
     static final String VALID = "valid";
@@ -33,7 +36,6 @@ final class AuthoritySpec {
     /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
     static final String CAN_SIGN = "signs";
 
-    static final Duration DEFAULT_VALIDITY = Duration.ofDays(3650);
 
     static final Schema SCHEMA = Schema.of(
                     optional(KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),
@@ -54,47 +56,12 @@ final class AuthoritySpec {
                             optional(CERTIFICATE, new Type.Text(), "The certificate of your own CA."),
                             optional(KEY, new Type.Text(), "The CA's private key.")));
 
-    private AuthoritySpec() {}
+    private static final SpecReader<AuthoritySpec> READER = SpecReader.of(AuthoritySpec.class, SCHEMA);
 
-    /** Builds the spec from the body of a {@code tls} block. */
-    static Entries of(Entries body) {
-        TreeMap<String, Value> spec = new TreeMap<>();
-        boolean hasCustomCa = body.get(CA) instanceof Entries;
-        if (hasCustomCa) {
-            spec.put(CA, body.get(CA));
-        } else {
-            spec.put(
-                    KEY_TYPE,
-                    Values.text(KeyType.of(Values.textOf(body, KEY_TYPE)).configName()));
-            TlsBlock.rotation(body, CA).ifPresent(value -> spec.put(ROTATION, Values.text(value)));
-            copyIfSet(body, VALID, spec);
-        }
-        copyIfSet(body, OVERLAP, spec);
-        TlsBlock.rotation(body, SERVERS).ifPresent(value -> spec.put(SERVERS, Values.text(value)));
-        spec.put(CERTIFICATE, Values.text(CertificateCheck.VALID));
-        return new Entries(spec);
-    }
+    /** A CA that the user supplies, in PEM. {@code rawKey} is still marked sensitive. */
+    record CustomCa(Optional<String> certificate, String key, @Named(KEY) Value rawKey) {}
 
-    private static void copyIfSet(Entries body, String name, Map<String, Value> spec) {
-        Value value = body.get(name);
-        if (!(value instanceof Nothing)) {
-            spec.put(name, value);
-        }
-    }
-
-    /** Returns a duration attribute of a spec, or {@code defaultValue} if it is not set. */
-    static Duration duration(Entries spec, String name, Duration defaultValue) {
-        return Values.textOf(spec, name)
-                .flatMap(DurationSyntax::nanoseconds)
-                .map(nanos -> Duration.of(nanos, ChronoUnit.NANOS))
-                .orElse(defaultValue);
-    }
-
-    static Duration overlap(Entries spec) {
-        return duration(spec, OVERLAP, Duration.ZERO);
-    }
-
-    static Optional<Entries> customCa(Entries spec) {
-        return spec.get(CA) instanceof Entries ca ? Optional.of(ca) : Optional.empty();
+    static AuthoritySpec of(Entries spec) {
+        return READER.read(spec);
     }
 }

@@ -1,5 +1,9 @@
 package io.skep.provision.tls;
 
+import java.util.TreeMap;
+import java.time.Instant;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -98,7 +102,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
     /** Returns whether the CA can sign on this machine after the change is applied. */
     static boolean canSignAfter(Observed observed, Change change) {
         boolean hasKey = !(observed instanceof Observed.Present(Entries values, Entries _))
-                || Values.boolOf(values, AuthoritySpec.CAN_SIGN).orElse(true);
+                || !values.get(AuthoritySpec.CAN_SIGN).equals(Values.bool(false));
         boolean addsKey = change instanceof Change.Update update
                 && update.differences().stream()
                         .map(Difference::path)
@@ -120,5 +124,68 @@ public final class AuthorityType implements ResourceType, Rehearsable {
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("MakeAuthority", CreateAuthority.class, "RemoveAuthority", RemoveAuthority.class);
+    }
+
+    /** Computes the observed values of an existing CA, with the attribute names of its spec. */
+    record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, Instant now) {
+
+        /** The status of a CA whose predecessor's overlap period has ended. */
+        static final Value.Text OVERLAP_ENDED = Values.text("the former one is trusted no longer");
+
+        Entries values() {
+            Entries configured = target.desired().or(target::stored).orElse(Entries.NONE);
+            AuthoritySpec spec = AuthoritySpec.of(configured);
+    TreeMap<String, Value> values = new TreeMap<>();
+            values.put(
+                    AuthoritySpec.KEY_TYPE,
+                    Values.text(KeyType.configNameOf(authority.root().certificate().getPublicKey())));
+            if (!authority.rotation().isEmpty()) {
+                values.put(AuthoritySpec.ROTATION, Values.text(authority.rotation()));
+            }
+            // These attributes affect only future operations and cannot be observed, so they are copied from the
+            // configuration.
+            for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.OVERLAP, AuthoritySpec.SERVERS)) {
+                if (!(configured.get(name) instanceof Nothing)) {
+                    values.put(name, configured.get(name));
+                }
+            }
+            spec.ca()
+                    .ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
+            values.put(AuthoritySpec.CERTIFICATE, Values.text(certificateStatus(spec)));
+            values.put(AuthoritySpec.CAN_SIGN, Values.bool(authority.root().canSign()));
+            return new Entries(values);
+        }
+
+        /**
+         * Returns the certificate's status. A user-supplied CA is never rotated because of its age; that is up to its
+         * owner.
+         */
+        private String certificateStatus(AuthoritySpec spec) {
+            Optional<String> validityProblem = spec.ca().isPresent()
+                    ? Optional.empty()
+                    : Validity.renewalReason(authority.root().certificate(), now);
+            return validityProblem.orElseGet(() -> authority.hasOverlapEnded(spec.overlap(), now)
+                    ? OVERLAP_ENDED.text()
+                    : CertificateCheck.VALID);
+        }
+
+        /**
+         * Returns the observed {@code ca} block. If this machine has a private key for the configured certificate, the
+         * configured key is reported, so that a different encoding of the same key is not a difference.
+         */
+        private Entries observedCustomCa(AuthoritySpec.CustomCa configured) {
+            String configuredPem =
+                    configured.certificate().orElse("");
+            boolean matches = authority.root().matchesPem(configuredPem);
+            TreeMap<String, Value> customCa = new TreeMap<>();
+            customCa.put(
+                    AuthoritySpec.CERTIFICATE,
+                    Values.text(
+                            matches ? configuredPem : Pem.encode(authority.root().certificate())));
+            if (matches && authority.root().canSign()) {
+                customCa.put(AuthoritySpec.KEY, configured.rawKey());
+            }
+            return new Entries(customCa);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
@@ -33,6 +35,11 @@ import java.util.stream.Stream;
  */
 public record CertificateAuthority(
         CaCertificate root, List<CaCertificate> previous, Instant since, String rotation, String predecessorSerial) {
+    /** The advice to show when the CA's key is on another machine. */
+    static final String MISSING_KEY_HINT =
+            "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine"
+                    + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
+
 
     /** The address of the topology's only CA. */
     public static final Address ADDRESS = Address.of("tls", "authority");
@@ -44,7 +51,16 @@ public record CertificateAuthority(
     static final String ROTATED = "rotated";
     static final String AFTER = "after";
 
-    public CertificateAuthority {
+    /** The outputs of the CA. A client's have only the certificate. */
+record Outputs(Optional<String> certificate, Optional<String> bundle, String since, String rotated, String after) {
+private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
+
+static Outputs of(Entries outputs) {
+return READER.read(outputs);
+}
+}
+
+public CertificateAuthority {
         previous = List.copyOf(previous);
     }
 
@@ -67,24 +83,25 @@ public record CertificateAuthority(
                 : fromState;
     }
 
-    private static Optional<CertificateAuthority> fromOutputs(Entries outputs) {
+    private static Optional<CertificateAuthority> fromOutputs(Entries values) {
+Outputs outputs = Outputs.of(values);
         try {
-            Optional<String> text = Values.textOf(outputs, CERTIFICATE);
+            Optional<String> text = outputs.certificate();
             if (text.isEmpty()) {
                 return Optional.empty();
             }
             X509Certificate current = Pem.parseCertificates(text.get()).getFirst();
             List<CaCertificate> previousCertificates =
-                    Pem.parseCertificates(Values.textOf(outputs, BUNDLE).orElse("")).stream()
+                    Pem.parseCertificates(outputs.bundle().orElse("")).stream()
                             .filter(ca -> !ca.equals(current))
                             .map(ca -> new CaCertificate(ca, Optional.empty()))
                             .toList();
             return Optional.of(new CertificateAuthority(
                     new CaCertificate(current, Optional.empty()),
                     previousCertificates,
-                    Instant.parse(Values.textOf(outputs, SINCE).orElse("")),
-                    Values.textOf(outputs, ROTATED).orElse(""),
-                    Values.textOf(outputs, AFTER).orElse("")));
+                    Instant.parse(outputs.since()),
+                    outputs.rotated(),
+                    outputs.after()));
         } catch (CertificateException | DateTimeParseException e) {
             throw new IllegalStateException("the state of " + ADDRESS + " is damaged: " + e.getMessage(), e);
         }
@@ -180,5 +197,27 @@ public record CertificateAuthority(
         outputs.put(ROTATED, Values.text(rotation));
         outputs.put(AFTER, Values.text(predecessorSerial));
         return new Entries(outputs);
+    }
+
+    /** Returns the CA, or throws if there is none. */
+    public static CertificateAuthority require(ApplyContext context) {
+        return CertificateAuthority.load(context)
+                .orElseThrow(
+                        () -> new UserError("there is no certificate authority yet. Run `skep plan` and apply again"));
+    }
+
+    /** Returns the CA certificate that signs client certificates, or throws if its key is not on this machine. */
+    static CaCertificate requireSigningRoot(ApplyContext context) {
+        CaCertificate root = require(context).root();
+        if (!root.canSign()) {
+            throw missingKeyError(context);
+        }
+        return root;
+    }
+
+    static UserError missingKeyError(ApplyContext context) {
+        return new UserError("the private key of the certificate authority is not in "
+                + new AuthorityFile(context.dataDirectory()).path() + ", so this machine cannot sign certificates. "
+                + MISSING_KEY_HINT);
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.tls;
 
+import io.skep.provision.tls.CertificateAuthority.Outputs;
+import java.util.function.Function;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
@@ -38,13 +40,13 @@ public record ClientFiles(Path directory) {
      * another machine.
      */
     public boolean isOutdated(State state, Address client) {
-        return differs(state, client, ClientType.CERTIFICATE, certificate())
-                || differs(state, CertificateAuthority.ADDRESS, CertificateAuthority.BUNDLE, caBundle());
+        return differs(state, client, Outputs::certificate, certificate())
+                || differs(state, CertificateAuthority.ADDRESS, Outputs::bundle, caBundle());
     }
 
-    private static boolean differs(State state, Address address, String output, String local) {
+    private static boolean differs(State state, Address address, Function<Outputs, Optional<String>> output, String local) {
         return state.resource(address)
-                .flatMap(resourceState -> Values.textOf(resourceState.outputs(), output))
+                .flatMap(resourceState -> output.apply(Outputs.of(resourceState.outputs())))
                 .filter(pem -> !pem.strip().equals(local.strip()))
                 .isPresent();
     }

@@ -79,17 +79,18 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
                     ? new Observed.Present(observedValues(target, "of another authority"), target.outputs())
                     : new Observed.Absent();
         }
-        boolean issuedElsewhere = !authority.get().root().canSign()
-                && Values.textOf(target.outputs(), CERTIFICATE).isPresent();
+        Optional<String> stored = CertificateAuthority.Outputs.of(target.outputs()).certificate();
+boolean issuedElsewhere = !authority.get().root().canSign()
+                && stored.isPresent();
         if (!files.isComplete() && !issuedElsewhere) {
             return new Observed.Absent();
         }
         String pem = files.isComplete()
                 ? files.certificate()
-                : Values.textOf(target.outputs(), CERTIFICATE).orElse("");
+                : stored.orElse("");
         CertificateCheck check = new CertificateCheck(
                 List.of(authority.get().root().certificate()),
-                Values.textOf(target.spec(), AuthoritySpec.KEY_TYPE).orElse(KeyType.EC.configName()),
+                CertificateSpec.of(target.spec()).keyType().configName(),
                 new TreeSet<>(),
                 true);
         String status = check.status(pem, context.now());
@@ -105,18 +106,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
      */
     private static Entries observedValues(RefreshTarget target, String status) {
         Entries configured = target.desired().orElse(target.spec());
-        TreeMap<String, Value> values = new TreeMap<>();
-        for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.KEY_TYPE)) {
-            if (!(configured.get(name) instanceof Nothing)) {
-                values.put(name, configured.get(name));
-            }
-        }
-        Value rotation = target.spec().get(AuthoritySpec.ROTATION);
-        if (!(rotation instanceof Nothing)) {
-            values.put(AuthoritySpec.ROTATION, rotation);
-        }
-        values.put(AuthoritySpec.CERTIFICATE, Values.text(status));
-        return new Entries(values);
+        return Entries.NONE.with(AuthoritySpec.VALID, configured.get(AuthoritySpec.VALID)).with(AuthoritySpec.KEY_TYPE, configured.get(AuthoritySpec.KEY_TYPE)).with(AuthoritySpec.ROTATION, target.spec().get(AuthoritySpec.ROTATION)).with(AuthoritySpec.CERTIFICATE, Values.text(status));
     }
 
     @Override

@@ -29,14 +29,14 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return AuthoritySpec.customCa(spec).isPresent()
+        return AuthoritySpec.of(spec).ca().isPresent()
                 ? "Adopt the topology's certificate authority"
                 : "Create or update the certificate authority";
     }
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        Entries desired = context.resolve(spec);
+        AuthoritySpec desired = AuthoritySpec.of(context.resolve(spec));
         AuthorityFile file = new AuthorityFile(context.dataDirectory());
         Optional<CertificateAuthority> existing = CertificateAuthority.load(context, context.outputs(address));
         CertificateAuthority authority =
@@ -48,19 +48,19 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         return authority.outputs();
     }
 
-    private static CertificateAuthority createFirst(ApplyContext context, Entries desired) {
-        return new CertificateAuthority(createRoot(context, desired), List.of(), context.now(), rotation(desired), "");
+    private static CertificateAuthority createFirst(ApplyContext context, AuthoritySpec desired) {
+        return new CertificateAuthority(createRoot(context, desired), List.of(), context.now(), desired.rotation(), "");
     }
 
-    private static CertificateAuthority update(ApplyContext context, CertificateAuthority existing, Entries desired) {
-        Duration overlap = AuthoritySpec.overlap(desired);
+    private static CertificateAuthority update(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
+        Duration overlap = desired.overlap();
         if (isRotationDue(context, existing, desired)) {
             context.progress("rotating the certificate authority"
                     + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
-            return existing.rotateTo(createRoot(context, desired), !overlap.isZero(), context.now(), rotation(desired));
+            return existing.rotateTo(createRoot(context, desired), !overlap.isZero(), context.now(), desired.rotation());
         }
         CertificateAuthority current =
-                AuthoritySpec.customCa(desired).isPresent() && !existing.root().canSign()
+                desired.ca().isPresent() && !existing.root().canSign()
                         ? new CertificateAuthority(
                                 createRoot(context, desired),
                                 existing.previous(),
@@ -71,41 +71,36 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         return current.hasOverlapEnded(overlap, context.now()) ? current.withoutPrevious() : current;
     }
 
-    private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, Entries desired) {
-        Optional<Entries> customCa = AuthoritySpec.customCa(desired);
-        if (customCa.isPresent()) {
+    private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
+        
+        if (desired.ca().isPresent()) {
             return !existing.root()
-                    .matchesPem(Values.textOf(customCa.get(), AuthoritySpec.CERTIFICATE)
+                    .matchesPem(desired.ca().get().certificate()
                             .orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
-        return !rotation(desired).equals(existing.rotation())
-                || !Values.textOf(desired, AuthoritySpec.KEY_TYPE).equals(Optional.of(type))
+        return !desired.rotation().equals(existing.rotation())
+                || !desired.keyType().configName().equals(type)
                 || Validity.renewalReason(existing.root().certificate(), context.now())
                         .isPresent();
     }
 
-    private static String rotation(Entries desired) {
-        return Values.textOf(desired, AuthoritySpec.ROTATION).orElse("");
-    }
-
-    private static CaCertificate createRoot(ApplyContext context, Entries desired) {
-        Optional<Entries> customCa = AuthoritySpec.customCa(desired);
-        return customCa.isPresent()
-                ? loadCustomCa(customCa.get())
+    private static CaCertificate createRoot(ApplyContext context, AuthoritySpec desired) {
+        
+        return desired.ca().isPresent()
+                ? loadCustomCa(desired.ca().get())
                 : new CertificateIssuer(new SecureRandom(), context.now())
                         .createCa(
                                 context.ownership().topology(),
-                                KeyType.of(Values.textOf(desired, AuthoritySpec.KEY_TYPE)),
-                                AuthoritySpec.duration(desired, AuthoritySpec.VALID, AuthoritySpec.DEFAULT_VALIDITY));
+                                desired.keyType(), desired.valid());
     }
 
-    private static CaCertificate loadCustomCa(Entries customCa) {
+    private static CaCertificate loadCustomCa(AuthoritySpec.CustomCa customCa) {
         try {
             PrivateKey key = Pem.parsePrivateKey(
-                    Values.textOf(customCa, AuthoritySpec.KEY).orElse(""));
+                    customCa.key());
             CaCertificate root = new CaCertificate(
-                    Pem.parseCertificates(Values.textOf(customCa, AuthoritySpec.CERTIFICATE)
+                    Pem.parseCertificates(customCa.certificate()
                                     .orElse(""))
                             .getFirst(),
                     Optional.of(key));

@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -15,12 +16,11 @@ import java.util.List;
  */
 public final class EnginesBeforeClients implements OrderRule {
 
-    private static final String ENGINE = "engine";
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
         List<Node> engines = graph.steps().stream()
-                .filter(node -> node.step().address().kind().equals(ENGINE))
+                .filter(node -> node.step().address().is(Kinds.ENGINE))
                 .filter(node -> planContext.change(node.step().address()) instanceof Change.Update)
                 .toList();
         for (Node node : graph.steps()) {

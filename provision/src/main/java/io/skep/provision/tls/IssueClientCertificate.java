@@ -23,7 +23,6 @@ import java.util.TreeSet;
 record IssueClientCertificate(
         Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
 
-    private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
     @Override
     public Address target() {
@@ -37,15 +36,15 @@ record IssueClientCertificate(
 
     @Override
     public Entries run(ApplyContext context) {
-        Entries desired = context.resolve(spec);
-        CertificateAuthority authority = SigningAuthority.requireAuthority(context);
+        CertificateSpec desired = CertificateSpec.of(context.resolve(spec));
+        CertificateAuthority authority = CertificateAuthority.require(context);
         ClientFiles files = ClientFiles.of(context.dataDirectory(), address.name());
-        KeyType type = KeyType.of(Values.textOf(desired, AuthoritySpec.KEY_TYPE));
+        KeyType type = desired.keyType();
         CertificateCheck check =
                 new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), true);
         boolean isValid = check.status(files.certificate(), context.now()).equals(CertificateCheck.VALID);
         if (!files.isComplete() || replaceKey || !isValid) {
-            IssuedCertificate issued = issue(context, files, type, desired);
+            IssuedCertificate issued = issue(context, files, type, desired.valid());
             files.write(
                     authority.bundle(),
                     Pem.encode(issued.certificate()),
@@ -56,10 +55,10 @@ record IssueClientCertificate(
         return Entries.NONE.with(ClientType.CERTIFICATE, Values.text(files.certificate()));
     }
 
-    private IssuedCertificate issue(ApplyContext context, ClientFiles files, KeyType type, Entries desired) {
-        CaCertificate signer = SigningAuthority.requireSigningRoot(context);
+    private IssuedCertificate issue(ApplyContext context, ClientFiles files, KeyType type, Duration validity) {
+        CaCertificate signer = CertificateAuthority.requireSigningRoot(context);
         CertificateIssuer issuer = new CertificateIssuer(new SecureRandom(), context.now());
-        Duration validity = AuthoritySpec.duration(desired, AuthoritySpec.VALID, DEFAULT_VALIDITY);
+        
         Optional<X509Certificate> existing = replaceKey ? Optional.empty() : findReusable(files, type);
         return existing.isPresent()
                 ? issuer.issueClient(signer, address.name(), existing.get().getPublicKey(), validity)

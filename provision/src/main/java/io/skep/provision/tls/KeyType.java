@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The key types that skep issues certificates for. */
+/** The key types that skep issues certificates for. The first is the default. */
 public enum KeyType {
 
     /** ECDSA on curve P-256: small, fast and supported by every engine. */
@@ -32,11 +32,6 @@ public enum KeyType {
     KeyType(String configName, String signatureAlgorithm) {
         this.configName = configName;
         this.signatureAlgorithm = signatureAlgorithm;
-    }
-
-    /** Returns the type for a {@code key_type} value, or {@link #EC} if it is not set. */
-    public static KeyType of(Optional<String> configName) {
-        return configName.filter(RSA.configName::equals).isPresent() ? RSA : EC;
     }
 
     /** Returns the {@code key_type} value for a key, or the name of its algorithm if the type is not supported. */

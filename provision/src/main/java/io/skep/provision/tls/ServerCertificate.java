@@ -28,7 +28,6 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     /** The status of a valid certificate whose engine trusts a different set of CAs. */
     static final String CA_BUNDLE_DIFFERS = "trusts other clients";
 
-    private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
     /**
      * Returns the certificate's status: {@link #VALID} or a description of its problem.
@@ -36,7 +35,8 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      * @param certificate the certificate in PEM format; empty if there is none
      */
     public String status(CertificateAuthority authority, String certificate, Instant now) {
-        String status = new CertificateCheck(authority.trusted(), keyType().configName(), names, isPeer())
+        CertificateSpec spec = CertificateSpec.of(tls);
+String status = new CertificateCheck(authority.trusted(), spec.keyType().configName(), names, spec.peer())
                 .status(certificate, now);
         // Plans store the status, which lists the missing names.
         return status.startsWith("without ") && OpaqueValues.containsSecret(tls) ? "without a configured name" : status;
@@ -57,19 +57,14 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
         return status.equals(VALID) && !authority.get().matchesBundle(bundle) ? CA_BUNDLE_DIFFERS : status;
     }
 
-    /** Returns the CA during apply, or throws a {@code UserError} if there is none. */
-    public static CertificateAuthority authority(ApplyContext context) {
-        return SigningAuthority.requireAuthority(context);
-    }
-
     /** Issues a certificate with a new key, or throws a {@code UserError} if the CA's key is not on this machine. */
     public IssuedCertificate issue(ApplyContext context, String name) {
-        CaCertificate signer = SigningAuthority.requireAuthority(context)
+        CaCertificate signer = CertificateAuthority.require(context)
                 .serverSigner(context.now())
-                .orElseThrow(() -> SigningAuthority.missingKeyError(context));
-        Duration validity = AuthoritySpec.duration(tls, AuthoritySpec.VALID, DEFAULT_VALIDITY);
+                .orElseThrow(() -> CertificateAuthority.missingKeyError(context));
+        CertificateSpec spec = CertificateSpec.of(tls);
         return new CertificateIssuer(new SecureRandom(), context.now())
-                .issueServer(signer, name, names, keyType(), validity, isPeer());
+                .issueServer(signer, name, names, spec.keyType(), spec.valid(), spec.peer());
     }
 
     /** Returns when a certificate expires, or empty if the text is not a certificate. */
@@ -82,11 +77,4 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
         }
     }
 
-    private KeyType keyType() {
-        return KeyType.of(Values.textOf(tls, AuthoritySpec.KEY_TYPE));
-    }
-
-    private boolean isPeer() {
-        return Values.boolOf(tls, "peer").orElse(false);
-    }
 }

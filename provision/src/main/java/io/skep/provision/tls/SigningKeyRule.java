@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OrderRule;
@@ -40,7 +41,7 @@ public final class SigningKeyRule implements OrderRule {
                                 "The plan must sign a certificate for "
                                         + toSign.stream().map(Address::toString).collect(Collectors.joining(", "))
                                         + ", but the private key of the certificate authority is not on this machine.")
-                        .withHint(SigningAuthority.MISSING_KEY_HINT + "."));
+                        .withHint(CertificateAuthority.MISSING_KEY_HINT + "."));
     }
 
     private static boolean needsSignature(Change change) {
@@ -50,7 +51,7 @@ public final class SigningKeyRule implements OrderRule {
                         || change instanceof Change.Replace
                         || (change instanceof Change.Update update
                                 && update.differences().stream().anyMatch(SigningKeyRule::requiresNewCertificate));
-            case "engine" ->
+            case Kinds.ENGINE ->
                 switch (change) {
                     case Change.Create create -> create.after().get(TLS) instanceof Entries;
                     case Change.Replace replace -> replace.after().get(TLS) instanceof Entries;

@@ -1,5 +1,7 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.core.config.BlockType;
@@ -70,8 +72,15 @@ public final class TlsBlock implements BlockType {
             .withBlock(AuthoritySpec.CA, false, false, CA_SCHEMA)
             .withBlock(ROTATE, false, false, ROTATE_SCHEMA);
 
-    @Override
-    public String name() {
+    private static final SpecReader<Body> READER = SpecReader.of(Body.class, SCHEMA);
+
+/** The block's body. A {@link Value} goes into a spec as it is, so that it stays sensitive or unknown. */
+private record Body(KeyType keyType, Value valid, Value overlap, Value ca, Value clients, @Named(CLIENTS) List<String> clientNames, Optional<String> clientsValid, Rotate rotate) {}
+
+private record Rotate(Optional<String> ca, Optional<String> servers, Optional<String> clients) {}
+
+@Override
+public String name() {
         return "tls";
     }
 
@@ -97,8 +106,7 @@ public final class TlsBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        List<String> clients = Values.textsOf(block.body(), CLIENTS);
-        clients.stream()
+        READER.read(block.body()).clientNames().stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
                 .forEach(name -> block.diagnostics()
                         .error(
@@ -118,14 +126,15 @@ public final class TlsBlock implements BlockType {
 
     private static List<Resource> resources(Entries body, SortedSet<Address> dependencies, String location) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(new Resource(CertificateAuthority.ADDRESS, AuthoritySpec.of(body), dependencies, location));
+        resources.add(new Resource(CertificateAuthority.ADDRESS, authoritySpec(body), dependencies, location));
         TreeSet<Address> clientDependencies = new TreeSet<>(dependencies);
         clientDependencies.add(CertificateAuthority.ADDRESS);
-        List<String> clients =
-                body.get(CLIENTS) instanceof Nothing ? List.of(DEFAULT_CLIENT) : Values.textsOf(body, CLIENTS);
+        Body block = READER.read(body);
+List<String> clients = block.clients() instanceof Nothing ? List.of(DEFAULT_CLIENT) : block.clientNames();
+Entries spec = Entries.NONE.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName())).with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID)).with(AuthoritySpec.VALID, text(block.clientsValid())).with(AuthoritySpec.ROTATION, text(block.rotate().clients()));
         for (String client : clients) {
             resources.add(
-                    new Resource(Address.of(ClientType.KIND, client), clientSpec(body), clientDependencies, location));
+                    new Resource(Address.of(ClientType.KIND, client), spec, clientDependencies, location));
         }
         return resources;
     }
@@ -136,27 +145,21 @@ public final class TlsBlock implements BlockType {
      */
     public static Optional<String> serversRotation(SortedMap<Address, Resource> resources) {
         return Optional.ofNullable(resources.get(CertificateAuthority.ADDRESS))
-                .flatMap(authority -> Values.textOf(authority.spec(), AuthoritySpec.SERVERS));
+                .flatMap(authority -> AuthoritySpec.of(authority.spec()).servers());
     }
 
-    private static Entries clientSpec(Entries body) {
-        TreeMap<String, Value> spec = new TreeMap<>();
-        spec.put(
-                AuthoritySpec.KEY_TYPE,
-                Values.text(
-                        KeyType.of(Values.textOf(body, AuthoritySpec.KEY_TYPE)).configName()));
-        spec.put(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
-        Values.textOf(body, CLIENTS_VALID).ifPresent(valid -> spec.put(AuthoritySpec.VALID, Values.text(valid)));
-        rotation(body, CLIENTS).ifPresent(value -> spec.put(AuthoritySpec.ROTATION, Values.text(value)));
-        return new Entries(spec);
-    }
+    /** Builds the CA's spec from the block's body. */
+static Entries authoritySpec(Entries body) {
+Body block = READER.read(body);
+Entries spec = Entries.NONE.with(AuthoritySpec.OVERLAP, block.overlap()).with(AuthoritySpec.SERVERS, text(block.rotate().servers())).with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
+return block.ca() instanceof Entries ? spec.with(AuthoritySpec.CA, block.ca()) : spec.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName())).with(AuthoritySpec.ROTATION, text(block.rotate().ca())).with(AuthoritySpec.VALID, block.valid());
+}
 
-    /** Returns an attribute of the {@code rotate} block, if it is set. */
-    static Optional<String> rotation(Entries body, String attribute) {
-        return Values.textOf(Values.entriesOf(body, ROTATE), attribute);
-    }
+private static Value text(Optional<String> text) {
+return text.<Value>map(Values::text).orElse(Value.NOTHING);
+}
 
-    private static void validateCustomCa(EvaluatedBlock block) {
+private static void validateCustomCa(EvaluatedBlock block) {
         if (!(block.body().get(AuthoritySpec.CA) instanceof Entries ca)) {
             return;
         }
@@ -177,7 +180,7 @@ public final class TlsBlock implements BlockType {
                             "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.",
                             block.sourceRanges().getOrDefault("rotate.ca", block.range()));
         }
-        Values.textOf(ca, AuthoritySpec.CERTIFICATE)
+        AuthoritySpec.of(block.body()).ca().flatMap(AuthoritySpec.CustomCa::certificate)
                 .flatMap(TlsBlock::findCertificateProblem)
                 .ifPresent(problem -> block.diagnostics()
                         .error(

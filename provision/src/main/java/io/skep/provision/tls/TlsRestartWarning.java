@@ -1,5 +1,7 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -18,6 +20,12 @@ import java.util.stream.Collectors;
 public final class TlsRestartWarning implements OrderRule {
 
     private static final String LIVE_RESTORE = "live-restore";
+private static final SpecReader<Engine> ENGINE = SpecReader.of(Engine.class);
+
+/** The engine's own record cannot be used here, because its package depends on this one. */
+private record Engine(Options options) {}
+
+private record Options(@Named(LIVE_RESTORE) boolean liveRestore) {}
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
@@ -44,7 +52,6 @@ public final class TlsRestartWarning implements OrderRule {
                 && update.address().is(Kinds.ENGINE)
                 && update.differences().stream()
                         .anyMatch(difference -> difference.path().startsWith("tls."))
-                && !Values.boolOf(Values.entriesOf(update.after(), "options"), LIVE_RESTORE)
-                        .orElse(false);
+                && !ENGINE.read(update.after()).options().liveRestore();
     }
 }

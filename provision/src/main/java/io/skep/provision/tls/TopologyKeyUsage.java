@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.local.GeneratedKeys;
@@ -31,6 +32,6 @@ public record TopologyKeyUsage(Path dataDirectory) implements KeyUsage {
         return state.resources().values().stream()
                 .filter(resource -> resource.address().is(Kinds.HOST))
                 .anyMatch(host -> host.isPending()
-                        || Values.textOf(host.outputs(), "key").orElse("").endsWith(key));
+                        || TopologyFacts.Host.of(host.outputs()).key().endsWith(key));
     }
 }

@@ -48,13 +48,13 @@ class AuditProbeTest {
         AuditFacts facts = collectFacts();
 
         assertThat(facts.isEngineRunning()).isTrue();
-        assertThat(Values.textOf(facts.info(), "logging")).hasValue("a<b");
+        assertThat(facts.info().logging()).isEqualTo("a<b");
         assertThat(facts.path("root")).hasValue("/");
         assertThat(facts.permissions("root"))
                 .hasValueSatisfying(
                         permissions -> assertThat(permissions.owner()).isEqualTo("root:root"));
-        assertThat(facts.containers()).extracting(ContainerInspection::name).containsExactly("one", "two");
-        assertThat(facts.networks()).extracting(ContainerInspection::name).containsExactly("ingress");
+        assertThat(facts.containers()).extracting(ContainerInspection::displayName).containsExactly("one", "two");
+        assertThat(facts.networks()).extracting(AuditFacts.Overlay::name).containsExactly("ingress");
         assertThat(facts.auditRules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
         assertThat(facts.dockerGroupMembers()).containsExactly("ann", "bob");
         assertThat(facts.sockets()).containsExactly("/run/docker.sock (Stream)");

@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.provision.tls.AuthorityType.ObservedAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -249,7 +250,7 @@ class AuthorityTypeTest {
     }
 
     private static Entries spec(Map<String, Value> attributes) {
-        return AuthoritySpec.of(Entries.of(attributes));
+        return TlsBlock.authoritySpec(Entries.of(attributes));
     }
 
     private static Entries customCaSpec(CaCertificate certificate, CaCertificate key) {

@@ -131,7 +131,7 @@ class HandshakeTest {
         Map<String, Value> attributes = rotation.isEmpty()
                 ? Map.of("overlap", Values.text("5m"))
                 : Map.of("overlap", Values.text("5m"), "rotate", Entries.of(Map.of("ca", Values.text(rotation))));
-        new CreateAuthority(CertificateAuthority.ADDRESS, AuthoritySpec.of(Entries.of(attributes))).run(context);
+        new CreateAuthority(CertificateAuthority.ADDRESS, TlsBlock.authoritySpec(Entries.of(attributes))).run(context);
     }
 
     private void issueClient() {

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -36,7 +37,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
                 context,
                 engine,
                 context.connect(host),
-                Values.textOf(context.outputs(host), "name").orElse(host.label()));
+                HostOutputs.of(context.outputs(host)).nameOr(host));
     }
 
     public EngineStatus readStatus() throws RemoteException, InterruptedException {
@@ -74,20 +75,21 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public EngineFiles desiredFiles(
             EngineFiles current, Entries spec, Entries removedSettings, boolean renewCertificate)
             throws RemoteException, InterruptedException {
-        Optional<EngineTls> tls = EngineTls.of(spec, connection);
-        boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) instanceof Entries;
+        EngineSpec desired = EngineSpec.of(spec);
+Optional<EngineTls> tls = EngineTls.of(desired, connection);
+boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) instanceof Entries;
         ObjectNode daemon = managesTls
                 ? DockerMachineDropIn.preserveStorage(current.tls().machineDropIn(), current.daemonJson())
                 : current.daemonJson();
         return new EngineFiles(
                 DaemonSettings.merge(daemon, spec, removedSettings),
-                EnvironmentFile.of(connection).render(spec),
+                EnvironmentFile.of(connection).render(desired),
                 tls.map(engineTls -> engineTls.desiredFiles(context, engine, name, current.tls(), renewCertificate))
                         .orElse(managesTls ? TlsFiles.NONE : current.tls()));
     }
 
     /** Starts or restarts the engine. Returns the problem if it does not come up as the spec describes. */
-    public Optional<String> restartAndVerify(Entries spec) throws RemoteException, InterruptedException {
+    public Optional<String> restartAndVerify(EngineSpec spec) throws RemoteException, InterruptedException {
         return restartAndVerify(spec, false);
     }
 
@@ -96,12 +98,11 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      *
      * @param reopenSockets whether to reopen the engine's sockets because their addresses have changed
      */
-    public Optional<String> restartAndVerify(Entries spec, boolean reopenSockets)
+    public Optional<String> restartAndVerify(EngineSpec spec, boolean reopenSockets)
             throws RemoteException, InterruptedException {
         ServiceControl service = service();
-        Optional<String> dataRoot = Values.textOf(spec, "data_root");
-        if (Rootless.isRequested(spec) && dataRoot.isPresent()) {
-            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(dataRoot.get())));
+        if (spec.isRootless() && spec.dataRoot().isPresent()) {
+            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(spec.dataRoot().get())));
         }
         Instant start = context.now();
         CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());
@@ -147,7 +148,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      * Returns the problem, if any, with an engine that has just started. The engine must match the spec and be able to
      * start a container.
      */
-    public Optional<String> checkHealth(EngineStatus status, Entries spec)
+    public Optional<String> checkHealth(EngineStatus status, EngineSpec spec)
             throws RemoteException, InterruptedException {
         Optional<String> problem = checkRunning(status, spec);
         return problem.isPresent()
@@ -157,7 +158,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     /** Returns the problem if the engine is not running as the spec describes. */
-    public Optional<String> checkRunning(EngineStatus status, Entries spec)
+    public Optional<String> checkRunning(EngineStatus status, EngineSpec spec)
             throws RemoteException, InterruptedException {
         if (status.daemon().isEmpty()) {
             return Optional.of(readFailureLog());
@@ -167,12 +168,12 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
             return Optional.of(
                     "it is running but cannot start containers because runc does not work. " + readFailureLog());
         }
-        Optional<String> mismatch = findMismatch(spec, "storage_driver", running.storageDriver())
-                .or(() -> findMismatch(spec, "data_root", running.dataRoot()));
+        Optional<String> mismatch = findMismatch(spec.storageDriver(), "storage_driver", running.storageDriver())
+                .or(() -> findMismatch(spec.dataRoot(), "data_root", running.dataRoot()));
         return mismatch.isPresent() ? mismatch : checkListening(spec);
     }
 
-    private Optional<String> checkListening(Entries spec) throws RemoteException, InterruptedException {
+    private Optional<String> checkListening(EngineSpec spec) throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(spec, connection);
         return tls.filter(engineTls -> !engineTls.network().listening())
                 .map(engineTls -> "it is not listening on " + engineTls.listen().hostAndPort());
@@ -225,20 +226,20 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     /** Returns the engine's outputs, including the certificate's expiry if the spec enables TLS. */
-    public Entries outputs(Entries spec) throws RemoteException, InterruptedException {
+    public Entries outputs(EngineSpec spec) throws RemoteException, InterruptedException {
         return outputs(spec, readStatus());
     }
 
-    /** Returns the outputs like {@link #outputs(Entries)}, given a status that is still current. */
-    public Entries outputs(Entries spec, EngineStatus status) throws RemoteException, InterruptedException {
+    /** Returns the outputs like {@link #outputs(EngineSpec)}, given a status that is still current. */
+    public Entries outputs(EngineSpec spec, EngineStatus status) throws RemoteException, InterruptedException {
         Entries outputs = EngineOutputs.of(status, facts());
-        return spec.get(EngineSpec.TLS) instanceof Entries
+        return spec.tls().isPresent()
                 ? EngineOutputs.withCertificateExpiry(outputs, EngineFiles.readText(connection, TlsFiles.CERTIFICATE))
                 : outputs;
     }
 
-    private static Optional<String> findMismatch(Entries spec, String attribute, String observed) {
-        return Values.textOf(spec, attribute)
+    private static Optional<String> findMismatch(Optional<String> configured, String attribute, String observed) {
+        return configured
                 .filter(desired -> !desired.equals(observed))
                 .map(desired ->
                         "it is running with " + attribute + " \"" + observed + "\" instead of \"" + desired + "\"");

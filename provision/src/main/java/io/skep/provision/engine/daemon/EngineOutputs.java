@@ -1,5 +1,8 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import java.util.Optional;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -8,8 +11,8 @@ import io.skep.provision.tls.ServerCertificate;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Builds the outputs of an engine, which other resources can refer to. */
-public final class EngineOutputs {
+/** The outputs of an engine that skep itself reads, and the functions that build all of them. */
+public record EngineOutputs(Optional<String> version, @Named(EngineOutputs.ROLLBACK_REASON) Optional<String> rollbackReason, @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion) {
 
     public static final List<String> NAMES =
             List.of("version", "api_version", "architecture", "os", "kernel", "ip_vs", "docker_socket");
@@ -28,7 +31,7 @@ public final class EngineOutputs {
     /** The output that holds the expiry of the engine's certificate, if it has one. {@code skep status} reads it. */
     static final String CERTIFICATE_EXPIRES = "certificate_expires";
 
-    private EngineOutputs() {}
+    private static final SpecReader<EngineOutputs> READER = SpecReader.of(EngineOutputs.class);
 
     /** Returns the outputs with the certificate's expiry added, or unchanged if the text is not a certificate. */
     public static Entries withCertificateExpiry(Entries outputs, String certificate) {
@@ -46,17 +49,18 @@ public final class EngineOutputs {
     public static Entries withPreviousVersion(Entries outputs, Entries storedOutputs, EngineStatus status) {
         String currentVersion =
                 status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-        return Values.textOf(storedOutputs, "version")
+        EngineOutputs stored = of(storedOutputs);
+return stored.version()
                 .filter(storedVersion -> !storedVersion.equals(currentVersion))
                 .map(storedVersion -> outputs.with(PREVIOUS_VERSION, Values.text(storedVersion)))
-                .orElseGet(() -> Values.textOf(storedOutputs, PREVIOUS_VERSION).isPresent()
+                .orElseGet(() -> stored.previousVersion().isPresent()
                         ? outputs.with(PREVIOUS_VERSION, Values.text(""))
                         : outputs);
     }
 
     /** Returns the outputs with the rollback reason of an earlier run cleared, if there is one. */
     public static Entries clearRollbackReason(Entries outputs, Entries priorOutputs) {
-        return Values.textOf(priorOutputs, ROLLBACK_REASON).isPresent()
+        return of(priorOutputs).rollbackReason().isPresent()
                 ? outputs.with(ROLLBACK_REASON, Values.text(""))
                 : outputs;
     }
@@ -75,4 +79,8 @@ public final class EngineOutputs {
         });
         return new Entries(outputs);
     }
+
+    public static EngineOutputs of(Entries outputs) {
+ return READER.read(outputs);
+}
 }

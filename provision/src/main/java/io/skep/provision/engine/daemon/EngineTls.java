@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -29,36 +30,35 @@ import java.util.TreeMap;
  * An engine's {@code tls} block together with its host's network. Observes the TLS setup and computes the desired TLS
  * files.
  */
-public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) {
+public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, HostNetwork network) {
 
     private static final List<String> UNOBSERVABLE_ATTRIBUTES =
             List.of(EngineSpec.SANS, EngineSpec.KEY_TYPE, EngineSpec.VALID, EngineSpec.PEER);
 
     /** Reads the host's network for the spec's {@code tls} block. Returns empty if the spec does not enable TLS. */
-    public static Optional<EngineTls> of(Entries spec, ReadOnlyConnection host)
+    public static Optional<EngineTls> of(EngineSpec spec, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
-        Optional<ListenAddress> listen = EngineSpec.listenAddress(spec);
-        if (!(spec.get(EngineSpec.TLS) instanceof Entries tls) || listen.isEmpty()) {
+        Optional<ListenAddress> listen = spec.listenAddress();
+        if (spec.tls().isEmpty() || listen.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new EngineTls(
-                tls, listen.get(), HostNetwork.read(host, listen.get().port())));
+                spec.tls().get(), listen.get(), spec.listener().sans(), HostNetwork.read(host, listen.get().port())));
     }
 
     /**
      * Returns the subject alternative names for the certificate: the host's names and addresses, and the configured
      * names.
      */
-    SortedSet<String> subjectAltNames(Entries hostOutputs, String hostName) {
+    SortedSet<String> subjectAltNames(HostOutputs host, String hostName) {
         List<String> names = new ArrayList<>(List.of(hostName, "localhost", "127.0.0.1"));
-        for (String output : List.of("address", "private_address")) {
-            Values.textOf(hostOutputs, output).ifPresent(names::add);
-        }
+        host.address().ifPresent(names::add);
+host.privateAddress().ifPresent(names::add);
         if (!listen.isWildcard()) {
             names.add(listen.address());
         }
         names.addAll(network.addresses());
-        names.addAll(Values.textsOf(tls, EngineSpec.SANS));
+        names.addAll(sans);
         return SubjectAltNames.normalize(names);
     }
 
@@ -84,15 +84,14 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
                 observed.put(attribute, tls.get(attribute));
             }
         }
-        Value rotation = target.stored()
-                .map(spec -> Values.entriesOf(spec, EngineSpec.TLS).get(EngineSpec.ROTATION))
+        Value rotation = target.stored().flatMap(spec -> EngineSpec.of(spec).tls()).map(stored -> stored.get(EngineSpec.ROTATION))
                 .orElse(Value.NOTHING);
         if (!(rotation instanceof Nothing)) {
             observed.put(EngineSpec.ROTATION, rotation);
         }
         Address host = target.address().host();
-        String hostName = Values.textOf(context.outputs(host), "name").orElse(host.label());
-        String certificateStatus = new ServerCertificate(tls, subjectAltNames(context.outputs(host), hostName))
+        HostOutputs outputs = HostOutputs.of(context.outputs(host));
+        String certificateStatus = new ServerCertificate(tls, subjectAltNames(outputs, outputs.nameOr(host)))
                 .status(context, files.certificate(), files.authorities());
         observed.put(
                 EngineSpec.CERTIFICATE,
@@ -110,10 +109,10 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
      */
     TlsFiles desiredFiles(
             ApplyContext context, Address engine, String hostName, TlsFiles current, boolean renewCertificate) {
-        CertificateAuthority authority = ServerCertificate.authority(context);
+        CertificateAuthority authority = CertificateAuthority.require(context);
         String socket = SocketDropIn.render(listen);
         ServerCertificate server =
-                new ServerCertificate(tls, subjectAltNames(context.outputs(engine.host()), hostName));
+                new ServerCertificate(tls, subjectAltNames(HostOutputs.of(context.outputs(engine.host())), hostName));
         boolean keepCertificate = !renewCertificate
                 && server.status(authority, current.certificate(), context.now())
                         .equals(ServerCertificate.VALID);

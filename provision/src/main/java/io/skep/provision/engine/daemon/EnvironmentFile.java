@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -37,7 +38,7 @@ public record EnvironmentFile(String path, String sourcedBy) {
     }
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    public String render(Entries spec) {
+    public String render(EngineSpec spec) {
         return sourcedBy.isEmpty() ? ServiceDropIn.render(spec) : ServiceExports.render(ServiceDropIn.variables(spec));
     }
 

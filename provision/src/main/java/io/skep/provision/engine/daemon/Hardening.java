@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -12,8 +13,6 @@ import java.util.TreeMap;
  */
 public final class Hardening {
 
-    public static final String ATTRIBUTE = "hardening";
-    public static final String CIS = "cis";
 
     /** The hardened settings, keyed by their names in daemon.json. */
     public static final Entries SETTINGS = Entries.of(Map.of(
@@ -30,7 +29,6 @@ public final class Hardening {
             "hardening and options must be known before apply. List the keys of options individually;"
                     + " only the value of a key may be an output or a secret";
 
-    private static final String OPTIONS = "options";
 
     private Hardening() {}
 
@@ -40,14 +38,15 @@ public final class Hardening {
      * as {@link #CANNOT_MERGE_ERROR}.
      */
     public static Entries applyTo(Entries spec) {
-        Value configuredOptions = spec.get(OPTIONS);
+        Value configuredOptions = spec.get(EngineSpec.OPTIONS);
         boolean mergeable = configuredOptions instanceof Value.Nothing || configuredOptions instanceof Entries;
-        if (Values.textOf(spec, ATTRIBUTE).isEmpty() || !mergeable) {
+        EngineSpec engine = EngineSpec.of(spec);
+if (engine.hardening().isEmpty() || !mergeable) {
             return spec;
         }
-        Entries options = Values.entriesOf(spec, OPTIONS);
-        return spec.with(ATTRIBUTE, Value.NOTHING)
-                .with(OPTIONS, compatibleSettings(options).overlaidWith(options));
+        
+        return spec.with(EngineSpec.HARDENING, Value.NOTHING)
+                .with(EngineSpec.OPTIONS, compatibleSettings(engine.knownOptions()).overlaidWith(engine.options()));
     }
 
     /**
@@ -55,9 +54,8 @@ public final class Hardening {
      * rules does not start with {@code icc = false}, and its published ports are unreachable without the userland
      * proxy.
      */
-    private static Entries compatibleSettings(Entries options) {
-        boolean managesFirewall = Values.boolOf(options, "iptables").orElse(true)
-                && Values.boolOf(options, "ip6tables").orElse(true);
+    private static Entries compatibleSettings(EngineSpec.KnownOptions options) {
+boolean managesFirewall = options.iptables() && options.ip6tables();
         return managesFirewall ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
     }
 
@@ -67,7 +65,7 @@ public final class Hardening {
      */
     public static Entries daemonSettings(Entries spec) {
         TreeMap<String, Value> settings =
-                new TreeMap<>(Values.entriesOf(spec, OPTIONS).entries());
+                new TreeMap<>(EngineSpec.of(spec).options().entries());
         spec.entries().forEach((name, value) -> DaemonSettings.keyOf(name).ifPresent(key -> settings.put(key, value)));
         return new Entries(settings);
     }

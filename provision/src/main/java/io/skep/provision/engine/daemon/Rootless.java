@@ -30,19 +30,9 @@ public final class Rootless {
 
     private Rootless() {}
 
-    /** Returns the rootless user that a spec names, or empty if the engine is to run as root. */
-    public static Optional<String> configuredUser(Entries spec) {
-        return Values.textOf(spec, EngineSpec.ROOTLESS);
-    }
-
     /** Reads the rootless user from the host's marker file. Returns empty if the engine runs as root. */
     public static Optional<String> readUser(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return Optional.of(EngineFiles.readText(host, MARKER_FILE).strip()).filter(name -> !name.isEmpty());
-    }
-
-    /** Returns whether a spec sets {@code rootless}, even if the value is not known yet. */
-    public static boolean isRequested(Entries spec) {
-        return !(spec.get(EngineSpec.ROOTLESS) instanceof Value.Nothing);
     }
 
     /**
@@ -62,21 +52,4 @@ public final class Rootless {
         EngineFiles.requireSuccess(host.connection().run(RootlessService.DISABLE));
     }
 
-    /** Returns the errors in a spec that relate to rootless mode. */
-    public static List<String> validate(Entries spec) {
-        List<String> problems = new ArrayList<>();
-        configuredUser(spec)
-                .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
-                .ifPresent(name ->
-                        problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
-        if (isRequested(spec) && !(spec.get(EngineSpec.TLS) instanceof Value.Nothing)) {
-            problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH."
-                    + " Remove one of them");
-        }
-        if (isRequested(spec) && !Values.itemsOf(spec, EngineSpec.USERS).isEmpty()) {
-            problems.add("rootless conflicts with users, because a rootless engine belongs to a single user."
-                    + " Remove one of them");
-        }
-        return problems;
-    }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -47,20 +48,19 @@ public final class ServiceDropIn {
     }
 
     /** Returns the environment variables of a fully resolved spec, including the proxy variables. */
-    static SortedMap<String, String> variables(Entries spec) {
-        TreeMap<String, String> variables = new TreeMap<>(Values.textMapOf(spec, "environment"));
-        Entries proxy = Values.entriesOf(spec, "proxy");
-        PROXY_VARIABLES.forEach((name, variable) -> {
-            List<String> items = Values.textsOf(proxy, name);
-            Values.textOf(proxy, name)
-                    .or(() -> items.isEmpty() ? Optional.empty() : Optional.of(String.join(",", items)))
-                    .ifPresent(text -> variables.put(variable, text));
-        });
-        return variables;
+    static SortedMap<String, String> variables(EngineSpec spec) {
+        TreeMap<String, String> variables = new TreeMap<>(spec.variables());
+EngineSpec.Proxy proxy = spec.proxy();
+proxy.http().ifPresent(url -> variables.put("HTTP_PROXY", url));
+proxy.https().ifPresent(url -> variables.put("HTTPS_PROXY", url));
+if (!proxy.noProxy().isEmpty()) {
+variables.put("NO_PROXY", String.join(",", proxy.noProxy()));
+}
+return variables;
     }
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    static String render(Entries spec) {
+    static String render(EngineSpec spec) {
         SortedMap<String, String> variables = variables(spec);
         if (variables.isEmpty()) {
             return "";

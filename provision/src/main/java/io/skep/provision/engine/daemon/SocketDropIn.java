@@ -16,11 +16,6 @@ public final class SocketDropIn {
 
     private SocketDropIn() {}
 
-    /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
-    static String render(Entries spec) {
-        return EngineSpec.listenAddress(spec).map(SocketDropIn::render).orElse("");
-    }
-
     /**
      * Returns the file's content for an address. {@code FreeBind} lets the engine start at boot before the host has
      * that address.

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -50,13 +51,11 @@ public final class SwarmStateFiles {
 
     /** A manager keeps its Raft log, which may be the only one. Any other node starts outside the swarm and rejoins. */
     private static String repair(EngineHost host, String directory, List<String> damaged) {
-        Entries node = host.context().outputs(host.engine().node());
-        Optional<String> managerAddress =
-                Values.textOf(node, "role").filter("manager"::equals).flatMap(_ -> Values.textOf(node, "address"));
-        if (managerAddress.isEmpty()) {
+        TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(host.context().outputs(host.engine().node()));
+if (!node.isManager() || node.address().isEmpty()) {
             return Command.quoteAll(List.of("mv", directory, directory + "-before-")) + "$(date +%s)";
         }
-        String address = managerAddress.get();
+        String address = node.address().get();
         String settings = JsonValues.empty()
                 .put("LocalAddr", address)
                 .put("ListenAddr", "0.0.0.0:2377")

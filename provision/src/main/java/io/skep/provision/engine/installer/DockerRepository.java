@@ -1,5 +1,6 @@
 package io.skep.provision.engine.installer;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSource;
@@ -15,7 +16,7 @@ import java.util.Locale;
 public record DockerRepository(String channel, String mirror, String fingerprint) {
 
     /** The repository that is used when none is configured. */
-    public static final DockerRepository DEFAULT = new DockerRepository("stable", "", "");
+    public static final DockerRepository DEFAULT = of(EngineSpec.NONE);
 
     private static final String SERVER = "https://download.docker.com/linux/";
 
@@ -25,12 +26,9 @@ public record DockerRepository(String channel, String mirror, String fingerprint
     }
 
     /** Reads the repository from a spec whose values are all known. */
-    public static DockerRepository of(Entries spec) {
-        Entries configured = Values.entriesOf(spec, EngineSource.REPOSITORY);
-        return new DockerRepository(
-                Values.textOf(configured, EngineSource.CHANNEL).orElse(DEFAULT.channel),
-                Values.textOf(configured, EngineSource.URL).orElse(""),
-                Values.textOf(configured, EngineSource.FINGERPRINT).orElse(""));
+    public static DockerRepository of(EngineSpec spec) {
+EngineSpec.Repository configured = spec.repository();
+return new DockerRepository(configured.channel(), configured.url().orElse(""), configured.fingerprint().orElse(""));
     }
 
     /** Returns the repository URL, given the operating system's directory name on Docker's server. */

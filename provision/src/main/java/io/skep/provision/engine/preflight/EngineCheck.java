@@ -1,5 +1,6 @@
 package io.skep.provision.engine.preflight;
 
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.core.apply.PreflightContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
@@ -64,7 +65,6 @@ record EngineCheck(
         boolean changesExistingNodes)
         implements Callable<List<EngineProblem>> {
 
-    private static final String OPTIONS = "options";
     private static final String LOG_DRIVER = "log-driver";
     private static final String LOG_OPTS = "log-opts";
     private static final String REMEDY = "Correct the engine block or the host, then run `skep apply`";
@@ -103,16 +103,17 @@ record EngineCheck(
 
     @Override
     public List<EngineProblem> call() throws InterruptedException {
-        String name = Values.textOf(context.outputs(engine.host()), "name").orElse(engine.label());
+        String name = HostOutputs.of(context.outputs(engine.host())).name().orElse(engine.label());
         List<EngineProblem> problems = new ArrayList<>();
         try {
-            Entries desired = resolveKnown(spec);
+            Entries known = resolveKnown(spec);
+EngineSpec desired = EngineSpec.of(known);
             if (hostToQuery == HostToQuery.TARGET_HOST) {
-                check(EngineHost.of(context, engine), desired, problems);
+                check(EngineHost.of(context, engine), known, desired, problems);
             } else {
                 problems.addAll(unknownOptions(name, desired));
             }
-            if (hostToQuery == HostToQuery.IDENTICAL_HOST && hasVersionConstraint(desired)) {
+            if (hostToQuery == HostToQuery.IDENTICAL_HOST && desired.version().isPresent()) {
                 checkVersionAvailable(EngineHost.of(context, engine), desired);
             }
         } catch (UserError e) {
@@ -130,7 +131,7 @@ record EngineCheck(
                 .toList();
     }
 
-    private void check(EngineHost host, Entries desired, List<EngineProblem> problems)
+    private void check(EngineHost host, Entries known, EngineSpec desired, List<EngineProblem> problems)
             throws RemoteException, InterruptedException {
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
@@ -138,17 +139,17 @@ record EngineCheck(
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> asConfigureStep(step).stream()).findFirst();
         EngineFiles after =
-                configure.isPresent() ? desiredFiles(host, status, before, desired, configure.get()) : before;
+                configure.isPresent() ? desiredFiles(host, status, before, known, configure.get()) : before;
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
             String version =
-                    installs ? Values.textOf(desired, EngineSpec.VERSION).orElse("") : status.binaryVersion();
+                    installs ? desired.version().orElse("") : status.binaryVersion();
             change.swarmProblem(version).ifPresent(problems::add);
         }
         if (!status.installed()) {
             problems.addAll(unknownOptions(host.name(), desired));
-            if (installs && changesExistingNodes && hasVersionConstraint(desired) && problems.isEmpty()) {
+            if (installs && changesExistingNodes && desired.version().isPresent() && problems.isEmpty()) {
                 checkVersionAvailable(host, desired);
             }
             return;
@@ -169,7 +170,7 @@ record EngineCheck(
                     .ifPresent(problems::add);
         }
         if (hasStep(UpdateDockerGroup.class)) {
-            DockerGroup.checkUsersExist(host, DockerGroup.usersOf(desired));
+            DockerGroup.checkUsersExist(host, new TreeSet<>(desired.users()));
         }
         if (!hasStep(ChangeEngineUser.class)) {
             ConfigureEngine.checkNoDataLoss(host.name(), status, before, after);
@@ -188,9 +189,10 @@ record EngineCheck(
      * that the plan may still have to create.
      */
     private static EngineFiles desiredFiles(
-            EngineHost host, EngineStatus status, EngineFiles before, Entries desired, ConfigureEngine step)
+            EngineHost host, EngineStatus status, EngineFiles before, Entries known, ConfigureEngine step)
             throws RemoteException, InterruptedException {
-        Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
+        EngineSpec desired = EngineSpec.of(known);
+Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         if (tls.isPresent()) {
             tls.get().check(host.name(), host.facts(), status.installed());
         }
@@ -201,8 +203,7 @@ record EngineCheck(
                         managesTls
                                 ? DockerMachineDropIn.preserveStorage(current.machineDropIn(), before.daemonJson())
                                 : before.daemonJson(),
-                        desired,
-                        step.removedSettings()),
+                        known, step.removedSettings()),
                 EnvironmentFile.of(host.connection()).render(desired),
                 managesTls
                         ? new TlsFiles(
@@ -216,7 +217,7 @@ record EngineCheck(
      * to fail too, for example on a misspelled key.
      */
     private static List<EngineProblem> validateForUpgrade(
-            EngineHost host, EngineFiles before, EngineFiles after, Entries desired)
+            EngineHost host, EngineFiles before, EngineFiles after, EngineSpec desired)
             throws RemoteException, InterruptedException {
         Optional<String> rejection = DaemonValidation.findRejection(host.connection(), after.daemonJson());
         if (rejection.isEmpty()) {
@@ -253,8 +254,8 @@ record EngineCheck(
      * Reports options that are not known {@code daemon.json} keys. A key that closely resembles a known one is treated
      * as a typo and is fatal. Any other key is a warning, because a newer version may support it.
      */
-    private static List<EngineProblem> unknownOptions(String host, Entries desired) {
-        return Values.entriesOf(desired, OPTIONS).entries().keySet().stream()
+    private static List<EngineProblem> unknownOptions(String host, EngineSpec desired) {
+        return desired.options().entries().keySet().stream()
                 .filter(key -> !DaemonKeys.KNOWN.contains(key))
                 .map(key -> {
                     Optional<String> suggestion = NameSuggester.closest(key, new TreeSet<>(DaemonKeys.KNOWN));
@@ -305,15 +306,11 @@ record EngineCheck(
                         "Correct log_driver or log_opts, then run `skep apply`"));
     }
 
-    private static boolean hasVersionConstraint(Entries desired) {
-        return Values.textOf(desired, EngineSpec.VERSION).isPresent();
-    }
-
-    private static void checkVersionAvailable(EngineHost host, Entries desired)
+    private static void checkVersionAvailable(EngineHost host, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        Optional<EngineInstaller> installer = EngineSources.find(facts, desired).filter(EngineInstaller::isRetryable);
-        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
+        Optional<EngineInstaller> installer = EngineSources.find(facts, desired).filter(found -> !(found instanceof EngineInstaller.FromFile));
+        Optional<String> version = desired.version();
         // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())
@@ -331,7 +328,7 @@ record EngineCheck(
     private Entries resolveKnown(Entries desired) {
         Entries known = context.resolveDeferred(desired);
         return context.resolve(withoutUnknown(
-                known.get(OPTIONS) instanceof Entries options ? known.with(OPTIONS, withoutUnknown(options)) : known));
+                known.get(EngineSpec.OPTIONS) instanceof Entries options ? known.with(EngineSpec.OPTIONS, withoutUnknown(options)) : known));
     }
 
     private Entries withoutUnknown(Entries entries) {

@@ -1,5 +1,10 @@
 package io.skep.provision.engine.rules;
 
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.resource.Kinds;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
@@ -17,27 +22,23 @@ import java.util.List;
 public final class CloudMtuWarning implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        List<Address> nodes = context.desiredAddresses("node").stream()
-                .filter(node -> spec(context, node.host()).get("driver").equals(Values.text("google")))
+        List<Address> nodes = context.desiredAddresses(Kinds.NODE).stream()
+                .filter(node -> TopologyFacts.Host.of(spec(context, node.host())).driver().equals("google"))
                 .toList();
         if (nodes.isEmpty()) {
             return List.of();
         }
-        List<Address> overlays = context.desiredAddresses("network").stream()
-                .filter(network -> Values.textOf(spec(context, network), "driver")
-                        .orElse("overlay")
-                        .equals("overlay"))
-                .toList();
+        Map<Address, TopologyFacts.Network> overlays = new LinkedHashMap<>();
+context.desiredAddresses(Kinds.NETWORK).forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(context, network))));
+overlays.values().removeIf(network -> !network.isOverlay());
         boolean joining = nodes.stream().anyMatch(node -> context.change(node) instanceof Change.Create);
         List<String> names = new ArrayList<>();
-        overlays.stream()
-                .filter(network -> joining || context.change(network) instanceof Change.Create)
-                .filter(network -> !spec(context, network).entries().containsKey("mtu"))
-                .forEach(network -> names.add(network.toString()));
-        if (joining
-                && overlays.stream()
-                        .noneMatch(network ->
-                                Values.boolOf(spec(context, network), "ingress").orElse(false))) {
+        overlays.forEach((address, network) -> {
+if ((joining || context.change(address) instanceof Change.Create) && network.rawMtu() instanceof Value.Nothing) {
+names.add(address.toString());
+}
+});
+if (joining && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress)) {
             names.add("the default ingress network");
         }
         return names.isEmpty()

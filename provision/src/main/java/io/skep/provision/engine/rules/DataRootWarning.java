@@ -50,18 +50,12 @@ public final class DataRootWarning implements PlanCheck {
 
     /** The version of a distribution's package is unknown here, unless the spec sets it. */
     static boolean storesImagesElsewhere(Entries spec) {
-        String source = EngineSource.of(spec).map(EngineSource::keyword).orElse("");
-        if (spec.get("data_root") instanceof Value.Nothing || Rootless.isRequested(spec) || source.equals("archive")) {
-            return false;
-        }
-        Optional<Boolean> chosen = Values.boolOf(
-                Values.entriesOf(Values.entriesOf(spec, "options"), "features"), "containerd-snapshotter");
-        boolean classicDriver = Values.textOf(spec, "storage_driver")
-                .filter(driver -> !driver.equals("overlayfs"))
-                .isPresent();
-        boolean recent = Values.textOf(spec, EngineSpec.VERSION)
-                .map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?"))
-                .orElse(source.equals("docker") || source.equals("script"));
-        return chosen.orElse(recent && !classicDriver);
+        EngineSpec engine = EngineSpec.of(spec);
+if (spec.get("data_root") instanceof Value.Nothing || engine.isRootless() || engine.comesFrom(EngineSource.ARCHIVE)) {
+return false;
+}
+boolean classicDriver = engine.storageDriver().filter(driver -> !driver.equals("overlayfs")).isPresent();
+boolean recent = engine.version().map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?")).orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
+return engine.knownOptions().features().containerdSnapshotter().orElse(recent && !classicDriver);
     }
 }

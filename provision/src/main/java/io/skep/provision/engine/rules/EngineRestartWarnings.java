@@ -54,7 +54,7 @@ public final class EngineRestartWarnings implements PlanCheck {
                     .map(EngineRestartWarnings::cause)
                     .distinct()
                     .collect(Collectors.joining(", "));
-            if (!cause.isEmpty() && Values.boolOf(observed, EngineSpec.RUNNING).orElse(false)) {
+            if (!cause.isEmpty() && EngineSpec.of(observed).running()) {
                 hostsByCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(engine.label());
             }
         }

@@ -1,6 +1,9 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.resource.Kinds;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -24,17 +27,16 @@ public final class ManagerProxyWarning implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        Optional<Address> proxiedEngine = context.desiredAddresses("node").stream()
+        Optional<Address> proxiedEngine = context.desiredAddresses(Kinds.NODE).stream()
                 .map(node -> node.engine())
-                .filter(engine -> Values.entriesOf(spec(context, engine), "proxy")
-                        .get("no_proxy")
+                .filter(engine -> EngineSpec.of(spec(context, engine)).proxy().rawNoProxy()
                         .equals(ServiceDropIn.DEFAULT_NO_PROXY))
                 .findFirst();
         if (proxiedEngine.isEmpty()) {
             return List.of();
         }
-        List<String> publicAddresses = context.desiredAddresses("node").stream()
-                .filter(node -> spec(context, node).get("role").equals(Values.text("manager")))
+        List<String> publicAddresses = context.desiredAddresses(Kinds.NODE).stream()
+                .filter(node -> TopologyFacts.SwarmNode.of(spec(context, node)).isManager())
                 .flatMap(node -> advertiseAddress(context, node).stream())
                 .filter(ManagerProxyWarning::isPublic)
                 .distinct()
@@ -44,7 +46,7 @@ public final class ManagerProxyWarning implements PlanCheck {
             return List.of();
         }
         List<String> defaultNoProxy =
-                Values.textsOf(Values.entriesOf(spec(context, proxiedEngine.get()), "proxy"), "no_proxy");
+                EngineSpec.of(spec(context, proxiedEngine.get())).proxy().noProxy();
         return List.of(Diagnostic.warning(
                         "Managers would be reached through the proxy",
                         context.describe(proxiedEngine.get())
@@ -63,10 +65,10 @@ public final class ManagerProxyWarning implements PlanCheck {
      * the host exists.
      */
     private static Optional<String> advertiseAddress(PlanContext context, Address node) {
-        if (spec(context, node).get("advertise_addr") instanceof Value.Text(String advertised)) {
+        if (TopologyFacts.SwarmNode.of(spec(context, node)).rawAdvertiseAddr() instanceof Value.Text(String advertised)) {
             return Optional.of(advertised.replaceFirst("^([0-9.]+):\\d+$|^\\[(.*)]:\\d+$", "$1$2"));
         }
-        return Values.entriesOf(spec(context, node.host()), "settings").get("address")
+        return TopologyFacts.Host.of(spec(context, node.host())).settings().address()
                         instanceof Value.Text(String configured)
                 ? Optional.of(configured)
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.simulated;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.text.value.Value.Entries;
@@ -59,8 +60,8 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     private static SimulatedPackages create(HostFacts facts) {
         Map<String, CommandHandler> commands = new HashMap<>();
         for (EngineSource source : EngineSource.values()) {
-            Entries spec = Entries.NONE.with(EngineSource.ATTRIBUTE, Values.text(source.keyword()));
-            EngineSources.find(facts, spec)
+            
+            EngineSources.find(facts, EngineSpec.NONE, source)
                     .ifPresent(installer -> registerCommands(commands, installer, source, facts));
         }
         return new SimulatedPackages(commands);
@@ -79,15 +80,16 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
                 installer.prepare(facts, true))) {
             commands.put(noOp.line(), _ -> success(""));
         }
-        installer.installRootlessExtras().ifPresent(extras -> commands.put(extras.line(), _ -> success("")));
-        installer.upgradeSystem(facts).ifPresent(patch -> commands.put(patch.line(), _ -> success("")));
-        installer
-                .uninstall()
-                .ifPresent(removal -> commands.put(
-                        removal.line(),
-                        _ -> new PackageResponse(
-                                new CommandResult(0, "", ""), Optional.of(new InstalledEngine("", "")))));
-        List<String> versions = installer.parseVersions(listing);
+        if (installer instanceof EngineInstaller.WithRootlessExtras extras) {
+commands.put(extras.installRootlessExtras().line(), _ -> success(""));
+}
+if (installer instanceof EngineInstaller.WithSystemUpgrade upgrade) {
+commands.put(upgrade.upgradeSystem(facts).line(), _ -> success(""));
+}
+if (installer instanceof EngineInstaller.Removable removable) {
+commands.put(removable.uninstall().line(), _ -> new PackageResponse(new CommandResult(0, "", ""), Optional.of(new InstalledEngine("", ""))));
+}
+List<String> versions = installer.parseVersions(listing);
         versions.forEach(version ->
                 commands.put(installer.install(Optional.of(version), listing).line(), _ -> installed(version, source)));
         commands.put(installer.install(Optional.empty(), listing).line(), _ -> installed(versions.getFirst(), source));

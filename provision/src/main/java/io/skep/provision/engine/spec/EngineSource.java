@@ -67,11 +67,4 @@ public enum EngineSource {
         return Arrays.stream(values()).map(EngineSource::keyword).toList();
     }
 
-    /** Returns the source that a spec sets. If it sets none, an existing engine is accepted wherever it came from. */
-    public static Optional<EngineSource> of(Entries spec) {
-        return Values.textOf(spec, ATTRIBUTE)
-                .flatMap(keyword -> Arrays.stream(values())
-                        .filter(source -> source.keyword().equals(keyword))
-                        .findFirst());
-    }
 }

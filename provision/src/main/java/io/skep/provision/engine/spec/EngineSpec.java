@@ -1,5 +1,13 @@
 package io.skep.provision.engine.spec;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
+import java.util.SortedMap;
+import java.util.List;
+import static io.skep.plans.schema.Attribute.optional;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
@@ -9,10 +17,43 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Defines the attribute names of an engine's spec, with functions that read, merge and compare specs. Has no side
- * effects.
+ * An engine's spec or observed values, with the schema of its settings. Reveals secrets, so steps store the {@link
+ * Entries} instead.
+ *
+ * @param source where the engine comes from; if empty, an existing engine is accepted wherever it came from
+ * @param rootless the attribute as it is, even if {@code rootlessUser} is not known yet
+ * @param variables the known values in {@code environment}
+ * @param knownOptions those of the {@code options} that affect what skep does
+ * @param running whether the engine runs, or must run
  */
-public final class EngineSpec {
+public record EngineSpec(
+        Optional<String> version,
+        Optional<EngineSource> source,
+        Repository repository,
+        SourceFile archive,
+        SourceFile script,
+        Entries bundle,
+        OnFailure onFailure,
+        OnDestroy onDestroy,
+        String patchLevel,
+        Reboot reboot,
+        Optional<String> storageDriver,
+        Optional<String> dataRoot,
+        Entries environment,
+        @Named("environment") SortedMap<String, String> variables,
+        Proxy proxy,
+        Entries options,
+        @Named("options") KnownOptions knownOptions,
+        Optional<String> hardening,
+        List<String> preload,
+        List<String> users,
+        Value rootless,
+        @Named("rootless") Optional<String> rootlessUser,
+        Optional<Entries> tls,
+        @Named("tls") Listener listener,
+        boolean running) {
+    public static final String HARDENING = "hardening";
+    public static final String OPTIONS = "options";
     public static final String ROOTLESS = "rootless";
 
     public static final String PROFILE = "profile";
@@ -27,9 +68,7 @@ public final class EngineSpec {
     public static final String PRELOAD = "preload";
     public static final String USERS = "users";
     public static final String ON_FAILURE = "on_failure";
-    public static final String ROLLBACK = "rollback";
     public static final String ON_DESTROY = "on_destroy";
-    public static final String UNINSTALL = "uninstall";
     public static final String PATCH_LEVEL = "patch_level";
     public static final String REBOOT = "reboot";
     public static final String TLS = "tls";
@@ -63,17 +102,177 @@ public final class EngineSpec {
             EngineSource.BUNDLE.keyword(),
             EngineSource.SCRIPT.keyword());
 
-    private EngineSpec() {}
+    private static final Type STRING_LIST = new Type.ListOf(new Type.Text(), true);
+    private static final Type UNORDERED_STRING_LIST = new Type.ListOf(new Type.Text(), false);
+    private static final Type STRING_MAP = new Type.MapOf(new Type.Text(), false);
+
+    private static final Schema PROXY = Schema.of(
+            optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
+            optional("https", new Type.Text(), "The engine's HTTPS_PROXY."),
+            optional(
+                    "no_proxy",
+                    UNORDERED_STRING_LIST,
+                    "The engine's NO_PROXY. Default: the host itself and private networks."));
+
+    private static final Schema TLS_SCHEMA = Schema.of(
+            optional(
+                    LISTEN,
+                    new Type.Text(),
+                    "The address on which the engine accepts TLS clients, with a port if it is not 2376."),
+            optional(
+                    SANS,
+                    UNORDERED_STRING_LIST,
+                    "Subject alternative names, in addition to the host's own names and addresses."),
+            optional(
+                    KEY_TYPE,
+                    new Type.OneOf(List.of("ec", "rsa")),
+                    "The type of the engine's key. Default: \"ec\"."),
+            optional(
+                    VALID,
+                    new Type.Duration(),
+                    "The validity period of new server certificates. Default: \"8760h\"."),
+            optional(
+                    PEER,
+                    new Type.Bool(),
+                    "Whether the certificate is also a client certificate for other engines. Default: false."));
+
+    /** The attributes and blocks of a profile. An engine's spec consists of these and the attributes that skep adds. */
+    public static final Schema SCHEMA = Schema.of(
+                    optional(
+                            "version",
+                            new Type.Text(),
+                            "A version, a prefix (\"20.10\" matches 20.10.x) or a range (\"~> 28.5\"). The packages are held at that version."),
+                    optional(
+                            EngineSource.ATTRIBUTE,
+                            new Type.OneOf(EngineSource.keywords()),
+                            "Where the engine is installed from. Default: \"distribution\"."),
+                    optional(
+                            ON_FAILURE,
+                            new Type.OneOf(List.of("stop", "rollback")),
+                            "The action to take if an engine upgrade fails: \"rollback\" reinstalls the previous one."),
+                    optional(
+                            ON_DESTROY,
+                            new Type.OneOf(List.of("keep", "uninstall")),
+                            "Whether to uninstall the engine when it is destroyed but its host is kept. Default: \"keep\"."),
+                    optional(
+                            PATCH_LEVEL,
+                            new Type.Text(),
+                            "Change this value, for example to today's date, to upgrade the system's other packages."),
+                    optional(
+                            REBOOT,
+                            new Type.OneOf(List.of("needed", "always", "never")),
+                            "Whether to reboot after a patch_level upgrade. Default: \"needed\"."),
+                    optional("storage_driver", new Type.Text(), "The storage driver, such as \"overlay2\"."),
+                    optional("storage_opts", STRING_LIST, "Options of the storage driver, each \"name=value\"."),
+                    optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
+                    optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
+                    optional(
+                            "registry_mirrors",
+                            STRING_LIST,
+                            "Mirrors of Docker Hub, in the order in which they are tried."),
+                    optional(
+                            "insecure_registries",
+                            UNORDERED_STRING_LIST,
+                            "Registries that may use HTTP or an untrusted certificate."),
+                    optional("log_driver", new Type.Text(), "The default log driver for containers."),
+                    optional("log_opts", STRING_MAP, "Options of the log driver."),
+                    optional("environment", STRING_MAP, "Environment variables of the engine."),
+                    optional(
+                            "options",
+                            new Type.MapOf(new Type.Anything(), false),
+                            "Any other daemon.json settings, under their own names."),
+                    optional(
+                            HARDENING,
+                            new Type.OneOf(List.of("cis")),
+                            "\"cis\" applies the CIS Docker Benchmark settings that are compatible with a swarm. Explicit options take precedence."),
+                    optional(
+                            "preload",
+                            UNORDERED_STRING_LIST,
+                            "Image archives to load, relative to the topology's directory."),
+                    optional(
+                            USERS,
+                            UNORDERED_STRING_LIST,
+                            "Users to add to the docker group. This gives them root access to the host."),
+                    optional(
+                            ROOTLESS,
+                            new Type.Text(),
+                            "Run the engine in rootless mode as this user. Not possible in a swarm."))
+            .withBlock(EngineSource.REPOSITORY, false, false, EngineSource.REPOSITORY_SCHEMA)
+            .withBlock(EngineSource.ARCHIVE.keyword(), false, false, EngineSource.FILE_SCHEMA)
+            .withBlock(EngineSource.BUNDLE.keyword(), false, false, EngineSource.BUNDLE_SCHEMA)
+            .withBlock(EngineSource.SCRIPT.keyword(), false, false, EngineSource.FILE_SCHEMA)
+            .withBlock("proxy", false, false, PROXY)
+            .withBlock(TLS, false, false, TLS_SCHEMA);
+
+    private static final SpecReader<EngineSpec> READER = SpecReader.of(
+            EngineSpec.class, SCHEMA.withAttributes(List.of(optional(RUNNING, new Type.Bool(), ""))));
+
+    /** The spec that sets nothing. */
+    public static final EngineSpec NONE = of(Entries.NONE);
+
+    // In these three, the first constant is the default.
+    public enum OnFailure { STOP, ROLLBACK }
+
+    public enum OnDestroy { KEEP, UNINSTALL }
+
+    public enum Reboot { NEEDED, ALWAYS, NEVER }
+
+    public record Repository(@Default("stable") String channel, Optional<String> url, Optional<String> fingerprint) {}
+
+    public record SourceFile(Optional<String> file, Optional<String> url, String sha256) {}
+
+    public record Proxy(
+            Optional<String> http, Optional<String> https, List<String> noProxy, @Named("no_proxy") Value rawNoProxy) {}
+
+    public record Listener(Optional<String> listen, List<String> sans) {}
+
+    public record KnownOptions(
+            @Named("live-restore") boolean liveRestore,
+            @Default("true") boolean iptables,
+            @Default("true") boolean ip6tables,
+            @Named(FirewallBackend.KEY) String firewallBackend,
+            Features features) {}
+
+    public record Features(@Named("containerd-snapshotter") Optional<Boolean> containerdSnapshotter) {}
+
+    /** The {@code bundle} block. Planning adds the name of the bundle's engine, as one of two kinds, and its SHA-256. */
+    public record BundleBlock(
+            Optional<String> file, Optional<String> archive, Optional<String> packages, Optional<String> sha256) {
+        private static final SpecReader<BundleBlock> READER = SpecReader.of(BundleBlock.class);
+    }
+
+    public static EngineSpec of(Entries values) {
+        return READER.read(values);
+    }
+
+    public BundleBlock bundled() {
+        return BundleBlock.READER.read(bundle);
+    }
+
+    /** Returns the source to install from. */
+    public EngineSource sourceOrDefault() {
+        return source.orElse(EngineSource.DISTRIBUTION);
+    }
+
+    /** Returns whether the spec names this source. */
+    public boolean comesFrom(EngineSource candidate) {
+        return source.equals(Optional.of(candidate));
+    }
+
+    /** Returns whether the spec sets {@code rootless}, even if the value is not known yet. */
+    public boolean isRootless() {
+        return !(rootless instanceof Nothing);
+    }
 
     /** Returns whether a failed version change is rolled back to the previous version. */
-    public static boolean rollsBack(Entries spec) {
-        return Values.textOf(spec, ON_FAILURE).filter(ROLLBACK::equals).isPresent();
-    }
+    public boolean rollsBack() {
+ return onFailure == OnFailure.ROLLBACK;
+}
 
     /** Returns the TLS listen address of a fully resolved spec, if it has one. */
-    public static Optional<ListenAddress> listenAddress(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::parse);
-    }
+    public Optional<ListenAddress> listenAddress() {
+return listener.listen().flatMap(ListenAddress::parse);
+}
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
     public static Entries removedSettings(Entries before, Entries after) {

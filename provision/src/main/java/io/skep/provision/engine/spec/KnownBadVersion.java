@@ -35,7 +35,7 @@ public record KnownBadVersion(String version, String date, String source, String
 
     /** Returns a warning if the version in an engine block is known to be bad. */
     public static Optional<Diagnostic> warning(Address block, Entries body, SourceRange range) {
-        return Values.textOf(body, EngineSpec.VERSION)
+        return EngineSpec.of(body).version()
                 .flatMap(KnownBadVersion::find)
                 .map(bad -> Diagnostic.warning(
                         "Engine version has a known issue",

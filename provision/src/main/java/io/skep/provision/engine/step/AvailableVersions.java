@@ -61,9 +61,8 @@ public record AvailableVersions(
 
     /** Copies the packages from skep's cache to the host, if that is possible and faster than a download. */
     void deliverFromCache(EngineHost host, String id) throws RemoteException, InterruptedException {
-        Optional<Command> list = installer.listDownloads(matchingVersion(), listing);
-        if (list.isPresent()) {
-            PackageDelivery.deliver(host, list.get(), () -> tryDownload(host, id));
+        if (installer instanceof EngineInstaller.Cacheable cacheable) {
+            PackageDelivery.deliver(host, cacheable.listDownloads(matchingVersion(), listing), () -> tryDownload(host, id));
         }
     }
 
@@ -72,11 +71,10 @@ public record AvailableVersions(
      * be had. Conflicts are left to the installation, which releases holds and removes another source's packages first.
      */
     Optional<String> tryDownload(EngineHost host, String id) throws RemoteException, InterruptedException {
-        Optional<Command> download = installer.download(matchingVersion(), listing);
-        if (download.isEmpty()) {
+        if (!(installer instanceof EngineInstaller.Downloadable downloadable)) {
             return Optional.empty();
         }
-        CommandResult output = InstallEngine.runDetached(host, id, download.get());
+        CommandResult output = InstallEngine.runDetached(host, id, downloadable.download(matchingVersion(), listing));
         String log = output.stdout();
         boolean unmet = log.contains("Depends:") && !log.contains("Conflicts:") && !log.contains("Breaks:"); // apt
         boolean unavailable = Stream.of(
@@ -96,7 +94,7 @@ public record AvailableVersions(
 
     /** Fails if no suitable version can be installed. The error lists the available versions. */
     public void checkAvailable(String host) {
-        if (!prepareResult.isSuccess() && !installer.isRetryable()) {
+        if (!prepareResult.isSuccess() && installer instanceof EngineInstaller.FromFile) {
             throw new UserError(host + ": Docker Engine could not be installed: "
                     + InstallEngine.summarizeErrors(prepareResult.stdout()));
         }
@@ -118,7 +116,7 @@ public record AvailableVersions(
 
     private Optional<String> matchingVersion() {
         return constraint.flatMap(required -> versions().stream()
-                .filter(version -> installer.matches(required, version))
+                .filter(version -> installer.satisfies(required, version))
                 .findFirst());
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
@@ -40,15 +41,16 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        String user = Rootless.configuredUser(spec).orElse(Rootless.isRequested(spec) ? "an unprivileged user" : ROOT);
+        EngineSpec engine = EngineSpec.of(spec);
+String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Entries desired = context.resolve(spec);
-        Optional<String> user = Rootless.configuredUser(desired);
+        EngineSpec desired = EngineSpec.of(context.resolve(spec));
+        Optional<String> user = desired.rootlessUser();
         boolean userChanges = !user.equals(Rootless.readUser(host.connection()));
         EngineStatus status = host.readStatus();
         if (userChanges) {
@@ -69,10 +71,10 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         return Entries.NONE;
     }
 
-    private static List<String> findObstacles(EngineHost host, EngineStatus status, Entries desired)
+    private static List<String> findObstacles(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         List<String> obstacles = new ArrayList<>();
-        Optional<String> user = Rootless.configuredUser(desired);
+        Optional<String> user = desired.rootlessUser();
         if (user.isPresent() && !host.facts().usesSystemd()) {
             obstacles.add("the host does not use systemd");
         } else if (user.isPresent()) {
@@ -85,7 +87,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
                 obstacles.add("it has containers that would no longer be available");
             }
         });
-        Optional<String> dataRoot = Values.textOf(desired, "data_root");
+        Optional<String> dataRoot = desired.dataRoot();
         String owner = dataRoot.isEmpty()
                 ? ""
                 : host.connection().query(ownerCommand(dataRoot.get())).stdout().strip();
@@ -122,23 +124,16 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
      * Installs the rootless tools from the engine's configured or detected source. If that source has no package for
      * them, the host must provide them.
      */
-    private static void installRootlessTools(EngineHost host, EngineStatus status, Entries desired)
+    private static void installRootlessTools(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        Entries specWithSource = desired;
-        if (status.installed() && EngineSource.of(desired).isEmpty()) {
-            EngineSource origin = EngineSources.detectOrigin(host.connection(), facts, desired)
-                    .orElse(EngineSource.NONE);
-            specWithSource = desired.with(EngineSource.ATTRIBUTE, Values.text(origin.keyword()));
-        }
-        Optional<EngineInstaller> installer = EngineSources.find(facts, specWithSource);
-        Optional<Command> installation = installer.flatMap(EngineInstaller::installRootlessExtras);
-        if (installer.isEmpty() || installation.isEmpty()) {
+        EngineSource source = status.installed() && desired.source().isEmpty() ? EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE) : desired.sourceOrDefault();
+if (!(EngineSources.find(facts, desired, source).orElse(null) instanceof EngineInstaller.WithRootlessExtras installer)) {
             return;
         }
         CommandResult indexUpdate =
-                InstallEngine.runDetached(host, "lists", installer.get().prepare(facts, true));
-        CommandResult result = InstallEngine.runDetached(host, "rootless", installation.get());
+                InstallEngine.runDetached(host, "lists", installer.prepare(facts, true));
+        CommandResult result = InstallEngine.runDetached(host, "rootless", installer.installRootlessExtras());
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": the packages for rootless mode could not be installed: "

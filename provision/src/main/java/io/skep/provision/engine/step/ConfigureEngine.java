@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.provision.engine.spec.EngineSpec;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -52,7 +54,8 @@ public record ConfigureEngine(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Entries desired = context.resolve(spec);
+        Entries resolved = context.resolve(spec);
+EngineSpec desired = EngineSpec.of(resolved);
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
         if (!status.installed()) {
@@ -64,7 +67,7 @@ public record ConfigureEngine(
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
         EngineFiles after =
-                host.desiredFiles(before, desired, removedSettings, renewCertificate || status.changePending());
+                host.desiredFiles(before, resolved, removedSettings, renewCertificate || status.changePending());
         boolean unchanged = after.equals(before) && !status.changePending();
         if (unchanged
                 && status.isOperational()
@@ -73,7 +76,7 @@ public record ConfigureEngine(
         }
         // Only a node has swarm files. A new engine may simply not have been started yet.
         if (status.daemon().isEmpty()
-                && context.outputs(address.node()).entries().containsKey("role")) {
+                && TopologyFacts.SwarmNode.of(context.outputs(address.node())).role().isPresent()) {
             SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);
@@ -105,7 +108,7 @@ public record ConfigureEngine(
         }
     }
 
-    private static void apply(EngineHost host, SettingsChange change, Entries desired)
+    private static void apply(EngineHost host, SettingsChange change, EngineSpec desired)
             throws RemoteException, InterruptedException {
         EngineStatus status = change.status();
         EngineFiles before = change.before();

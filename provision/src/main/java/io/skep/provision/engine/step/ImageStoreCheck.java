@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param status the engine's status before the installation; an engine that does not respond cannot be checked
  * @param spec the engine's resolved spec
  */
-record ImageStoreCheck(EngineHost host, EngineStatus status, Entries spec) {
+record ImageStoreCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
 
     private static final int FIRST_CONTAINERD_VERSION = 29;
     private static final String FEATURES = "features";
@@ -45,8 +46,7 @@ record ImageStoreCheck(EngineHost host, EngineStatus status, Entries spec) {
     }
 
     private boolean isStoreConfigured() throws RemoteException, InterruptedException {
-        Entries features = Values.entriesOf(Values.entriesOf(spec, "options"), FEATURES);
-        return Values.boolOf(features, SNAPSHOTTER_FEATURE).isPresent()
+        return spec.knownOptions().features().containerdSnapshotter().isPresent()
                 || host.readFiles()
                         .daemonJson()
                         .path(FEATURES)

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -27,7 +28,7 @@ public record InstallBuildx(Address address, Address host) implements Step {
 
     /** Returns the steps before a build on a host. There are none if its engine is not to come from a repository. */
     public static List<Step> before(Address image, Address host, Entries engine) {
-        return switch (EngineSource.of(engine).orElse(EngineSource.DISTRIBUTION)) {
+        return switch (EngineSpec.of(engine).sourceOrDefault()) {
             case DISTRIBUTION, DOCKER, SCRIPT -> List.of(new InstallBuildx(image, host));
             case ARCHIVE, BUNDLE, NONE -> List.of();
         };
@@ -51,11 +52,10 @@ public record InstallBuildx(Address address, Address host) implements Step {
         }
         String reason = "its engine is not from a package source that skep knows";
         // The installed engine decides, because a build precedes a change of its builder's source.
-        for (EngineInstaller installer : EngineSources.candidates(builder.facts(), Entries.NONE)) {
-            Optional<Command> installation = installer.installBuildx();
-            if (installation.isPresent()
+        for (EngineInstaller installer : EngineSources.candidates(builder.facts(), EngineSpec.NONE)) {
+            if (installer instanceof EngineInstaller.WithBuildx source
                     && builder.connection().query(installer.checkOrigin()).isSuccess()) {
-                CommandResult result = InstallEngine.runDetached(builder, "buildx", installation.get());
+                CommandResult result = InstallEngine.runDetached(builder, "buildx", source.installBuildx());
                 if (builder.connection().query(HAS_BUILDKIT).isSuccess()) {
                     return Entries.NONE;
                 }

@@ -58,7 +58,7 @@ public record InstallEngine(
     @Override
     public String title() {
         return "Install Docker Engine "
-                + Values.textOf(spec, EngineSpec.VERSION)
+                + EngineSpec.of(spec).version()
                         .map(version -> version + " ")
                         .orElse("") + "on " + address.label();
     }
@@ -66,8 +66,9 @@ public record InstallEngine(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Entries desired = context.resolve(spec);
-        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
+        Entries resolved = context.resolve(spec);
+EngineSpec desired = EngineSpec.of(resolved);
+        Optional<String> version = desired.version();
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus before = snapshot.status();
         EngineStatus after = before;
@@ -78,7 +79,7 @@ public record InstallEngine(
             checkOrigin(host, installer, before, desired);
             KernelModules.ensure(host, facts, desired);
             if (!before.installed()) {
-                if (!Rootless.isRequested(desired) && snapshot.isRootless()) {
+                if (!desired.isRootless() && snapshot.isRootless()) {
                     // An interrupted run may have prepared the host for a rootless engine.
                     Rootless.disable(host);
                     snapshot = host.snapshot();
@@ -87,8 +88,7 @@ public record InstallEngine(
                 tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
                 EngineFiles currentFiles = snapshot.files();
                 Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(currentFiles))
-                        ? desired
-                        : LogLimit.withDefault(desired, currentFiles.daemonJson());
+                        ? resolved : LogLimit.withDefault(resolved, currentFiles.daemonJson());
                 host.write(
                         host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()),
                         currentFiles);
@@ -107,7 +107,7 @@ public record InstallEngine(
             HostFacts.invalidate(host.connection());
             after = host.snapshot().status();
         }
-        boolean canRollBack = !previousVersion.isEmpty() && EngineSpec.rollsBack(desired);
+        boolean canRollBack = !previousVersion.isEmpty() && desired.rollsBack();
         // An existing engine that was not running may need the settings from the next step before it can start.
         if (!before.installed()
                 || canRollBack
@@ -117,24 +117,24 @@ public record InstallEngine(
             boolean swarmMember = PreviousEngine.isInSwarm(before) || (alreadyInstalled && !nodeAddress.isEmpty());
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
-                after = verifyRunning(host, after, desired, version, !before.installed());
+                after = verifyRunning(host, after, desired, !before.installed());
                 previousEngine.checkMembership();
             } catch (UserError e) {
                 if (!canRollBack) {
                     throw e;
                 }
-                return previousEngine.rollBack(desired, e, !nodeAddress.isEmpty());
+                return previousEngine.rollBack(resolved, e, !nodeAddress.isEmpty());
             }
         }
         return EngineOutputs.clearRollbackReason(host.outputs(desired, after), context.outputs(address));
     }
 
     /** Returns whether packages must be installed to reach the desired engine. */
-    public static boolean isRequired(EngineHost host, EngineStatus status, Entries desired)
+    public static boolean isRequired(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         return !status.installed()
                 || status.installIncomplete()
-                || Values.textOf(desired, EngineSpec.VERSION)
+                || desired.version()
                         .filter(constraint -> !EngineVersion.matches(constraint, status.binaryVersion()))
                         .isPresent()
                 || needsReplacement(host, desired);
@@ -144,18 +144,15 @@ public record InstallEngine(
      * Performs the part of an upgrade that does not affect the running engine: uploads or downloads the packages and
      * checks that the version is available. Fails if the upgrade itself would fail.
      */
-    public static void prepareUpgrade(EngineHost host, EngineStatus status, Entries desired)
+    public static void prepareUpgrade(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
         EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
         checkOrigin(host, installer, status, desired);
-        Optional<UploadedFile> file = installer.requiredUpload();
-        if (file.isPresent()) {
-            file.get().upload(host);
-        }
-        Optional<String> version = Values.textOf(desired, EngineSpec.VERSION);
+        uploadFile(host, installer);
+        Optional<String> version = desired.version();
         ImageStoreCheck storeCheck = new ImageStoreCheck(host, status, desired);
-        if (installer.isRetryable()) {
+        if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
                 cached.deliverFromCache(host, "share");
@@ -191,37 +188,37 @@ public record InstallEngine(
     }
 
     /** Returns whether the spec names a source and the installed engine is not the one that this source provides. */
-    private static boolean needsReplacement(EngineHost host, Entries desired)
+    private static boolean needsReplacement(EngineHost host, EngineSpec desired)
             throws RemoteException, InterruptedException {
         Optional<EngineInstaller> installer =
-                EngineSource.of(desired).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
+                desired.source().isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
-                && !host.connection().query(installer.get().checkUpToDate()).isSuccess();
+                && !host.connection().query(installer.get() instanceof EngineInstaller.FromFile file ? file.checkUpToDate() : installer.get().checkOrigin()).isSuccess();
     }
 
     /**
      * Fails if the existing engine came from a different source, unless the spec names a source whose packages can
      * replace it.
      */
-    private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries desired)
+    private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, EngineSpec desired)
             throws RemoteException, InterruptedException {
         if (!before.installed()
                 || host.connection().query(installer.checkOrigin()).isSuccess()) {
             return;
         }
         Optional<EngineSource> origin = EngineSources.detectOrigin(host.connection(), host.facts(), desired);
-        if (EngineSource.of(desired).isPresent()
+        if (desired.source().isPresent()
                 && origin.filter(installer.replaces()::contains).isPresent()) {
             host.context().progress("replacing the engine packages that came from another source");
             return;
         }
         String messagePrefix = host.name() + ": the existing Docker Engine " + before.binaryVersion()
                 + " was not installed from " + installer.source() + ", so skep cannot ";
-        if (EngineSource.of(desired).isPresent()) {
+        if (desired.source().isPresent()) {
             throw new UserError(messagePrefix + "replace it. Set source = \"none\" to keep it, or remove it manually");
         }
         throw new UserError(messagePrefix + "change it to "
-                + Values.textOf(desired, EngineSpec.VERSION).orElse("another version") + ". Set "
+                + desired.version().orElse("another version") + ". Set "
                 + origin.map(source -> "source = \"" + source.keyword() + "\"")
                         .orElse("version = \"" + before.binaryVersion() + "\"")
                 + ", or change the engine manually");
@@ -231,11 +228,8 @@ public record InstallEngine(
             ImageStoreCheck storeCheck, EngineInstaller installer, HostFacts facts, Optional<String> version)
             throws RemoteException, InterruptedException {
         EngineHost host = storeCheck.host();
-        Optional<UploadedFile> file = installer.requiredUpload();
-        if (file.isPresent()) {
-            file.get().upload(host);
-        }
-        if (installer.isRetryable()) {
+        uploadFile(host, installer);
+        if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
                 storeCheck.checkDataPreserved(cached.versionToInstall());
@@ -257,14 +251,21 @@ public record InstallEngine(
         }
     }
 
-    /** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
+    private static void uploadFile(EngineHost host, EngineInstaller installer) throws RemoteException, InterruptedException {
+if (installer instanceof EngineInstaller.FromFile file && file.requiredUpload().isPresent()) {
+file.requiredUpload().get().upload(host);
+}
+}
+
+/** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
     private static EngineStatus verifyRunning(
-            EngineHost host, EngineStatus status, Entries desired, Optional<String> version, boolean firstInstall)
+            EngineHost host, EngineStatus status, EngineSpec desired, boolean firstInstall)
             throws RemoteException, InterruptedException {
-        Entries expected = firstInstall ? desired : Entries.NONE;
+        EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
+Optional<String> version = desired.version();
         boolean restarts = !status.isOperational() || status.needsRestart();
         Optional<String> problem = restarts ? host.restartAndVerify(expected) : host.checkHealth(status, expected);
-        if (problem.isPresent() && EngineSpec.listenAddress(expected).isPresent()) {
+        if (problem.isPresent() && expected.listenAddress().isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
             problem = host.restartAndVerify(expected, true);
             restarts = true;

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -29,10 +30,8 @@ final class KernelModules {
     private KernelModules() {}
 
     /** Does nothing on other systems, or if the engine is configured not to use iptables. */
-    static void ensure(EngineHost host, HostFacts facts, Entries spec) throws RemoteException, InterruptedException {
-        Entries options = Values.entriesOf(spec, "options");
-        boolean usesIptables = Values.boolOf(options, "iptables").orElse(true)
-                && !options.get("firewall-backend").equals(Values.text("nftables"));
+    static void ensure(EngineHost host, HostFacts facts, EngineSpec spec) throws RemoteException, InterruptedException {
+        boolean usesIptables = spec.knownOptions().iptables() && !spec.knownOptions().firewallBackend().equals("nftables");
         if (!usesIptables
                 || !SYSTEMS.contains(facts.system())
                 || !facts.version().matches("[1-9]\\d(\\..*)?")) {

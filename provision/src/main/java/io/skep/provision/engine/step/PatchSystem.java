@@ -41,8 +41,8 @@ public record PatchSystem(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Entries desired = context.resolve(spec);
-        String level = Values.textOf(desired, EngineSpec.PATCH_LEVEL).orElse("");
+        EngineSpec desired = EngineSpec.of(context.resolve(spec));
+        String level = desired.patchLevel();
         if (SystemPatches.readLevel(host.connection()).equals(level)) {
             return Entries.NONE;
         }
@@ -56,10 +56,10 @@ public record PatchSystem(
             return Entries.NONE;
         }
         upgrade(host);
-        String rebootPolicy = Values.textOf(desired, EngineSpec.REBOOT).orElse("needed");
-        boolean rebootRequired = rebootPolicy.equals("always")
+        
+        boolean rebootRequired = desired.reboot() == EngineSpec.Reboot.ALWAYS
                 || host.connection().query(SystemPatches.REBOOT_REQUIRED).isSuccess();
-        if (rebootRequired && rebootPolicy.equals("never")) {
+        if (rebootRequired && desired.reboot() == EngineSpec.Reboot.NEVER) {
             context.progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
         } else if (rebootRequired) {
             context.progress("note: rebooting " + host.name());

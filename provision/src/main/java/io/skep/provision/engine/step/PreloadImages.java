@@ -51,7 +51,7 @@ public record PreloadImages(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        for (String archive : Values.textsOf(context.resolve(spec), EngineSpec.PRELOAD)) {
+        for (String archive : EngineSpec.of(context.resolve(spec)).preload()) {
             try (LocalFile file = LocalFile.open(context.directory(), archive)) {
                 load(host, file);
             } catch (IOException e) {

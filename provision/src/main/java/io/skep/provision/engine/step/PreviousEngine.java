@@ -76,7 +76,7 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         if (!result.isSuccess()) {
             throw new UserError(errorPrefix + InstallEngine.summarizeErrors(result.stdout()));
         }
-        Optional<String> restartFailure = host.restartAndVerify(Entries.NONE);
+        Optional<String> restartFailure = host.restartAndVerify(EngineSpec.NONE);
         if (restartFailure.isPresent()) {
             throw new UserError(errorPrefix + restartFailure.get());
         }
@@ -88,13 +88,14 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
     }
 
     private Command installCommand(Entries spec, String errorPrefix) throws RemoteException, InterruptedException {
-        Entries previousSpec = spec.with(EngineSpec.VERSION, Values.text(version));
+        EngineSpec previousSpec = EngineSpec.of(spec.with(EngineSpec.VERSION, Values.text(version)));
         List<EngineInstaller> installers = EngineSources.candidates(host.facts(), previousSpec);
         for (EngineInstaller installer : installers) {
             String availableVersions =
                     host.connection().query(installer.listVersions()).stdout();
-            Optional<String> exactVersion = installer.rollbackVersions(availableVersions).stream()
-                    .filter(offered -> installer.matches(version, offered))
+            List<String> versions = installer instanceof EngineInstaller.FromFile file ? file.rollbackVersions(availableVersions) : installer.parseVersions(availableVersions);
+Optional<String> exactVersion = versions.stream()
+                    .filter(offered -> installer.satisfies(version, offered))
                     .findFirst();
             if (exactVersion.isPresent()) {
                 return installer.install(exactVersion, availableVersions);

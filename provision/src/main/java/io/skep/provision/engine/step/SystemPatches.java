@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -40,7 +41,7 @@ public final class SystemPatches {
      * supports holds.
      */
     static Optional<Command> upgradeCommand(HostFacts facts) {
-        return Installers.find(facts).flatMap(installer -> installer.upgradeSystem(facts));
+        return Installers.find(facts).orElse(null) instanceof EngineInstaller.WithSystemUpgrade installer ? Optional.of(installer.upgradeSystem(facts)) : Optional.empty();
     }
 
     /** Returns the patch level last applied to a host, or an empty string if skep never patched it. */

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -42,10 +43,11 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
         EngineHost host = EngineHost.of(context, address);
         EngineStatus status = host.readStatus();
         EngineFiles before = host.readFiles();
-        TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
+        EngineSpec engine = EngineSpec.of(spec);
+TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
         removedSettings.keySet().removeAll(STORAGE_ATTRIBUTES);
         // Keep the features, because one of them selects the image store.
-        removedSettings.put("options", Values.entriesOf(spec, "options").with("features", Value.NOTHING));
+        removedSettings.put(EngineSpec.OPTIONS, engine.options().with("features", Value.NOTHING));
         EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(removedSettings), false);
         if (!after.equals(before)) {
             after.write(host.connection(), before);
@@ -54,12 +56,12 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
         DockerGroup.removeMembers(host, DockerGroup.usersOf(spec));
         if (status.installed()) {
             HostFacts facts = host.facts();
-            Optional<EngineInstaller> installer = EngineSources.find(facts, spec);
+            Optional<EngineInstaller> installer = EngineSources.find(facts, engine);
             if (installer.isPresent()) {
                 EngineFiles.requireSuccess(host.connection().run(installer.get().releaseHold()));
             }
             if (!after.equals(before)) {
-                host.restartAndVerify(Entries.NONE, after.tls().needsSocketReopen(before.tls()))
+                host.restartAndVerify(EngineSpec.NONE, after.tls().needsSocketReopen(before.tls()))
                         .ifPresent(problem -> context.progress(
                                 "warning: the engine is not running correctly without skep's settings: " + problem));
             }

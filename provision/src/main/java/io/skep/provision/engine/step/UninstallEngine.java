@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -33,13 +34,11 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
-        Optional<EngineInstaller> installer = EngineSources.find(host.facts(), spec);
-        Optional<Command> uninstallCommand = installer.flatMap(EngineInstaller::uninstall);
-        if (installer.isEmpty()
-                || uninstallCommand.isEmpty()
+        EngineSpec engine = EngineSpec.of(spec);
+if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
                 || (host.readStatus().installed()
                         && !host.connection()
-                                .query(installer.get().checkOrigin())
+                                .query(installer.checkOrigin())
                                 .isSuccess())) {
             context.progress(
                     "warning: the engine on " + host.name()
@@ -49,7 +48,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
         host.connection().run(host.service().stop());
         Optional<String> user = Rootless.readUser(host.connection());
         Rootless.disable(host);
-        CommandResult result = InstallEngine.runDetached(host, "uninstall", uninstallCommand.get());
+        CommandResult result = InstallEngine.runDetached(host, "uninstall", installer.uninstall());
         HostFacts.invalidate(host.connection());
         if (!result.isSuccess()) {
             throw new RemoteException(
@@ -58,7 +57,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
                     false);
         }
         context.progress("note: images and volumes remain in "
-                + Values.textOf(spec, "data_root")
+                + engine.dataRoot()
                         .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
                         .orElse("/var/lib/docker"));
         return Entries.NONE;

@@ -1,5 +1,8 @@
 package io.skep.provision.tls.context;
 
+import io.skep.provision.engine.spec.ListenAddress;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
@@ -8,7 +11,6 @@ import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.daemon.EngineEndpoint;
 import io.skep.provision.tls.ClientFiles;
 import io.skep.provision.tls.ClientType;
 import java.nio.file.Files;
@@ -81,7 +83,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
                 Address host = engine.address().host();
                 Entries outputs =
                         state.resource(host).map(ResourceState::outputs).orElse(Entries.NONE);
-                EngineEndpoint.of(engine.spec(), outputs)
+                endpoint(engine.spec(), outputs)
                         .ifPresent(endpoint -> endpoints.put(hostName(host, outputs), endpoint));
             }
         }
@@ -106,7 +108,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     }
 
     private static String hostName(Address host, Entries outputs) {
-        return Values.textOf(outputs, "name").orElse(host.label());
+        return HostOutputs.of(outputs).nameOr(host);
     }
 
     private static String resolveClient(State state, Optional<String> requested) {
@@ -129,5 +131,20 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
                     + displayPath.apply(directory) + " does not exist. Copy it from the machine that created them.");
         }
         return directory.toAbsolutePath();
+    }
+
+    /**
+     * Returns the address in {@code DOCKER_HOST} format, or empty if the engine does not use TLS. It is the engine's
+     * listen address, or the host's address if the engine listens on all addresses.
+     *
+     * @param spec the engine's spec from the state
+     * @param hostOutputs the outputs of the engine's host
+     */
+    private static Optional<String> endpoint(Entries spec, Entries hostOutputs) {
+        return EngineSpec.of(spec).listenAddress()
+                .flatMap(listen -> listen.isWildcard()
+                        ? HostOutputs.of(hostOutputs).address().map(address -> new ListenAddress(address, listen.port()).hostAndPort())
+                        : Optional.of(listen.hostAndPort()))
+                .map(hostAndPort -> "tcp://" + hostAndPort);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,7 +60,7 @@ class RealUntidyHostTest {
             host.exec(CUSTOMIZE_HOST);
             EngineHost engine = EngineHost.of(context, ENGINE);
 
-            InstallEngine.prepareUpgrade(engine, engine.readStatus(), Entries.NONE);
+            InstallEngine.prepareUpgrade(engine, engine.readStatus(), EngineSpec.NONE);
             assertThat(host.exec("ls /var/cache/apt/archives; command -v dockerd || echo absent"))
                     .contains("docker.io_")
                     .endsWith("absent");

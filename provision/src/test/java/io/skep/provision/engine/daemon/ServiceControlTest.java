@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,7 +91,7 @@ class ServiceControlTest {
                 Entries.of(Map.of("http", Values.text("http://proxy:3128"))))));
 
         Entries observed =
-                ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(spec)), Set.of("ONE", "TWO"));
+                ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(EngineSpec.of(spec))), Set.of("ONE", "TWO"));
 
         assertThat(observed.get("environment")).isEqualTo(spec.get("environment"));
         assertThat(Values.textOf(Values.entriesOf(observed, "proxy"), "http")).hasValue("http://proxy:3128");

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
@@ -23,7 +24,7 @@ class ServiceDropInTest {
                                 "https", Values.text("http://p:2"),
                                 "no_proxy", Values.texts(List.of("10.0.0.0/8", "localhost"))))));
 
-        assertThat(ServiceDropIn.render(spec)).isEqualTo("""
+        assertThat(ServiceDropIn.render(EngineSpec.of(spec))).isEqualTo("""
                         # Written by skep; changes made here are lost.
                         [Service]
                         Environment="HTTPS_PROXY=http://p:2"
@@ -31,12 +32,12 @@ class ServiceDropInTest {
                         Environment="NO_PROXY=10.0.0.0/8,localhost"
                         Environment="TMPDIR=/big"
                         """);
-        assertThat(ServiceDropIn.parse(ServiceDropIn.render(spec), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of())).isEqualTo(spec);
     }
 
     @Test
     void needs_no_file_without_variables() {
-        assertThat(ServiceDropIn.render(Entries.NONE)).isEmpty();
+        assertThat(ServiceDropIn.render(EngineSpec.NONE)).isEmpty();
         assertThat(ServiceDropIn.parse("", Set.of())).isEqualTo(Entries.NONE);
     }
 
@@ -45,8 +46,8 @@ class ServiceDropInTest {
     void any_value_survives_a_round_trip(String text) {
         Entries spec = Entries.of(Map.of("environment", Values.textEntries(Map.of("X", text))));
 
-        assertThat(ServiceDropIn.render(spec).lines()).hasSize(3);
-        assertThat(ServiceDropIn.parse(ServiceDropIn.render(spec), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.render(EngineSpec.of(spec)).lines()).hasSize(3);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of())).isEqualTo(spec);
     }
 
     @Test

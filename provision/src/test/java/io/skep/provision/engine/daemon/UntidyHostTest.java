@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -222,7 +223,7 @@ class UntidyHostTest {
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
 
         assertThatThrownBy(() -> InstallEngine.prepareUpgrade(
-                        host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10"))))
+                        host, host.readStatus(), EngineSpec.of(Entries.NONE.with("version", Values.text("20.10")))))
                 .hasMessageContainingAll("cannot be downloaded", "docker.io.deb 404");
         assertThat(host.readStatus().binaryVersion()).isEqualTo("19.03.1");
     }
@@ -248,7 +249,7 @@ class UntidyHostTest {
                 "The following packages have unmet dependencies:\n" + unmet
                         + "\nE: Unable to correct problems, you have held broken packages.\n");
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
-        InstallEngine.prepareUpgrade(host, host.readStatus(), Entries.NONE.with("version", Values.text("20.10")));
+        InstallEngine.prepareUpgrade(host, host.readStatus(), EngineSpec.of(Entries.NONE.with("version", Values.text("20.10"))));
     }
 
     private void configure(Entries spec) throws Exception {

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.simulated;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.Command;
@@ -118,13 +119,13 @@ class SimulatedEngineTest {
                 Values.textEntries(Map.of("url", "https://example.org/docker.tgz", "sha256", "ab".repeat(32)));
         Entries spec = Entries.of(Map.of(
                 "source", Values.text(source), "archive", archive, "script", archive, "version", Values.text("28.5")));
-        EngineInstaller installer = EngineSources.find(DEBIAN, spec).orElseThrow();
+        EngineInstaller installer = EngineSources.find(DEBIAN, EngineSpec.of(spec)).orElseThrow();
         assertThat(run(installer.checkUpToDate()).isSuccess()).isFalse();
         assertThat(run(installer.prepare(DEBIAN, false)).isSuccess()).isTrue();
 
         String listing = run(installer.listVersions()).stdout();
         Optional<String> version = installer.parseVersions(listing).stream()
-                .filter(available -> installer.matches("28.5", available))
+                .filter(available -> installer.satisfies("28.5", available))
                 .findFirst();
         run(installer.install(version, listing));
 
@@ -134,7 +135,7 @@ class SimulatedEngineTest {
         assertThat(EngineSource.values())
                 .filteredOn(other -> !other.keyword().equals(source))
                 .flatExtracting(other ->
-                        EngineSources.find(DEBIAN, spec.with("source", Values.text(other.keyword()))).stream()
+                        EngineSources.find(DEBIAN, EngineSpec.of(spec), other).stream()
                                 .toList())
                 .noneMatch(other -> run(other.checkOrigin()).isSuccess());
     }

@@ -225,7 +225,7 @@ class OtherSystemsTest {
 
     /** Checks that the packages of an upgrade can be downloaded while the engine is held at its version. */
     private static void downloadNewest(Connection host, Entries spec) throws Exception {
-        EngineInstaller installer = EngineSources.require("real", HostFacts.of(host), spec);
+        EngineInstaller installer = EngineSources.require("real", HostFacts.of(host), EngineSpec.of(spec));
         String listing = host.query(installer.listVersions()).stdout();
         Optional<String> newest = installer.parseVersions(listing).stream().findFirst();
 

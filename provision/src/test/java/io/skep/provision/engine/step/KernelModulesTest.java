@@ -1,5 +1,6 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +46,7 @@ class KernelModulesTest {
                 .stub("kernel-modules-extra", 1, "No match for argument\n");
         FakeHostContext context = new FakeHostContext(root).withHost("a", host);
 
-        assertThatThrownBy(() -> new InstallEngine(Address.of("engine", "a"), Entries.NONE).run(context))
+        assertThatThrownBy(() -> new InstallEngine(Address.of("engine", "a"), EngineSpec.NONE).run(context))
                 .hasMessageContainingAll("kernel-modules-extra-6.12", "No match for argument")
                 .satisfies(
                         failure -> assertThat(NextStep.of(failure)).asString().contains("Reboot"));
@@ -57,8 +58,8 @@ class KernelModulesTest {
         FakeHost host = new FakeHost();
         EngineHost engine = EngineHost.of(new FakeHostContext(root).withHost("a", host), Address.of("engine", "a"));
 
-        KernelModules.ensure(engine, HostFacts.parse("system=rocky\nversion=9.6\n"), Entries.NONE);
-        KernelModules.ensure(engine, HostFacts.parse("system=debian\nversion=13\n"), Entries.NONE);
+        KernelModules.ensure(engine, HostFacts.parse("system=rocky\nversion=9.6\n"), EngineSpec.NONE);
+        KernelModules.ensure(engine, HostFacts.parse("system=debian\nversion=13\n"), EngineSpec.NONE);
 
         assertThat(host.changes()).isEmpty();
     }

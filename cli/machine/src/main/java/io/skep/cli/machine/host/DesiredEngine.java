@@ -1,5 +1,6 @@
 package io.skep.cli.machine.host;
 
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -44,9 +45,9 @@ public record DesiredEngine(String version, String source) {
     static DesiredEngine latest(String host, Connection connection, String operationId)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
-        Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, Entries.NONE);
-        Entries dockerSettings = Entries.NONE.with("source", Values.text(DOCKER_SOURCE));
-        Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, dockerSettings);
+        Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, EngineSpec.NONE);
+        
+        Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, EngineSpec.NONE, EngineSource.DOCKER);
         if (dockerInstaller.isEmpty()
                 || isInstalledBy(defaultInstaller, connection)
                 || !isInstalledBy(dockerInstaller, connection)) {

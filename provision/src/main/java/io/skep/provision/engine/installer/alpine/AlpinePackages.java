@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * /etc/apk/world}, where apk lists the requested packages. The packages that contain the binaries are pinned too,
  * because {@code docker} accepts any version of them.
  */
-public final class AlpinePackages implements EngineInstaller {
+public final class AlpinePackages implements EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
 
     /**
      * Matches a version in the output of {@code apk policy}, which lists the versions below the package name, each
@@ -27,7 +27,7 @@ public final class AlpinePackages implements EngineInstaller {
     private static final List<String> PACKAGES = List.of("docker", "docker-engine", "docker-cli");
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return facts.system().equals("alpine")
                 && facts.init().equals("openrc")
                 && facts.packageManager().equals("apk");
@@ -76,8 +76,8 @@ public final class AlpinePackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(PackageScript.of("apk --wait 600 --update-cache add docker-cli-buildx\n"));
+    public Command installBuildx() {
+        return PackageScript.of("apk --wait 600 --update-cache add docker-cli-buildx\n");
     }
 
     @Override
@@ -91,14 +91,14 @@ public final class AlpinePackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of("rc-update del docker default\n! apk info -e docker || apk --wait 600 del "
-                + String.join(" ", PACKAGES) + "\n"));
+    public Command uninstall() {
+        return PackageScript.of("rc-update del docker default\n! apk info -e docker || apk --wait 600 del "
+                + String.join(" ", PACKAGES) + "\n");
     }
 
     @Override
-    public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(
-                PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n"));
+    public Command upgradeSystem(HostFacts facts) {
+        return 
+                PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n");
     }
 }

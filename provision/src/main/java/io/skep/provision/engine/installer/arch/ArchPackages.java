@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Installs the {@code docker} package of Arch Linux. Arch provides one version at a time and cannot hold it, so the
  * next system upgrade also upgrades the engine. The install command prints a note about this.
  */
-public final class ArchPackages implements EngineInstaller {
+public final class ArchPackages implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.Removable {
 
     private static final Pattern VERSION = Pattern.compile("(?m)^Version +: (?:\\d+:)?(\\S+)$");
 
@@ -37,7 +37,7 @@ public final class ArchPackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return facts.system().equals("arch")
                 && facts.usesSystemd()
                 && facts.packageManager().equals("pacman");
@@ -85,13 +85,13 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "pac -Sw --needed docker\n"));
+    public Command download(Optional<String> version, String listing) {
+        return PackageScript.of(PACMAN_FUNCTION + "pac -Sw --needed docker\n");
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "pac -S --needed docker-buildx\n"));
+    public Command installBuildx() {
+        return PackageScript.of(PACMAN_FUNCTION + "pac -S --needed docker-buildx\n");
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class ArchPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of(PACMAN_FUNCTION + "! pacman -Q docker || pac -Rs docker\n"));
+    public Command uninstall() {
+        return PackageScript.of(PACMAN_FUNCTION + "! pacman -Q docker || pac -Rs docker\n");
     }
 }

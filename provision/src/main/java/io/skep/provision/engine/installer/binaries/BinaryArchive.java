@@ -17,13 +17,13 @@ import java.util.Optional;
  *
  * @param archive the archive's location and checksum
  */
-public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
+public record BinaryArchive(InstallerFile archive) implements EngineInstaller.FromFile, EngineInstaller.Removable {
 
     /** The directory on the host that contains all extracted archives. */
     public static final String VERSIONS_DIRECTORY = EngineFiles.STATIC_VERSIONS;
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return facts.usesSystemd();
     }
 
@@ -90,11 +90,6 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
 
     private static String parseVersion(String line) {
         return line.substring(line.indexOf(' ') + 1);
-    }
-
-    @Override
-    public boolean isRetryable() {
-        return false;
     }
 
     /**
@@ -166,14 +161,14 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(scriptCommand("""
+    public Command uninstall() {
+        return scriptCommand("""
                 [ -L %s ] || exit 0
                 systemctl disable docker.socket docker.service
                 set -e
                 rm -f /etc/systemd/system/docker.socket /etc/systemd/system/docker.service /usr/bin/docker /usr/bin/dockerd
                 systemctl daemon-reload
                 rm -rf %s
-                """.formatted(EngineFiles.STATIC_BINARIES, VERSIONS_DIRECTORY)));
+                """.formatted(EngineFiles.STATIC_BINARIES, VERSIONS_DIRECTORY));
     }
 }

@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * Installs the distribution's {@code docker.io} package, plus {@code docker-cli} if the CLI is packaged separately. The
  * packages come from the host's configured repositories and are verified with their keys.
  */
-public final class DebianPackages implements EngineInstaller {
+public final class DebianPackages implements EngineInstaller.Cacheable, EngineInstaller.WithRootlessExtras, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
 
     private static final String ENGINE_PACKAGE = "docker.io";
     private static final String CLI_PACKAGE = "docker-cli";
@@ -51,7 +51,7 @@ public final class DebianPackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return isDebian(facts) && (facts.usesSystemd() || facts.usesInitScripts());
     }
 
@@ -98,13 +98,13 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(AptPackages.download(packageSpecs(version, listing)));
+    public Command download(Optional<String> version, String listing) {
+        return AptPackages.download(packageSpecs(version, listing));
     }
 
     @Override
-    public Optional<Command> listDownloads(Optional<String> version, String listing) {
-        return Optional.of(AptDownloads.list(packageSpecs(version, listing)));
+    public Command listDownloads(Optional<String> version, String listing) {
+        return AptDownloads.list(packageSpecs(version, listing));
     }
 
     private static List<String> packageSpecs(Optional<String> version, String listing) {
@@ -129,13 +129,13 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> installRootlessExtras() {
-        return Optional.of(AptPackages.installRootlessExtras("rootlesskit"));
+    public Command installRootlessExtras() {
+        return AptPackages.installRootlessExtras("rootlesskit");
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(AptPackages.installPlugin("docker-buildx"));
+    public Command installBuildx() {
+        return AptPackages.installPlugin("docker-buildx");
     }
 
     @Override
@@ -149,12 +149,12 @@ public final class DebianPackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(AptPackages.DISTRIBUTION.uninstall());
+    public Command uninstall() {
+        return AptPackages.DISTRIBUTION.uninstall();
     }
 
     @Override
-    public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(AptPackages.EITHER.upgradeOthers(facts));
+    public Command upgradeSystem(HostFacts facts) {
+        return AptPackages.EITHER.upgradeOthers(facts);
     }
 }

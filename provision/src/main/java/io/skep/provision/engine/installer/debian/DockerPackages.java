@@ -21,7 +21,7 @@ import java.util.SortedMap;
  * @param docker the repository as configured in the topology
  * @param repository the corresponding apt source
  */
-public record DockerPackages(DockerRepository docker, AptRepository repository) implements EngineInstaller {
+public record DockerPackages(DockerRepository docker, AptRepository repository) implements EngineInstaller.Cacheable, EngineInstaller.WithRootlessExtras, EngineInstaller.WithBuildx, EngineInstaller.Removable {
 
     private static final String ENGINE_PACKAGE = "docker-ce";
     private static final String CLI_PACKAGE = "docker-ce-cli";
@@ -33,7 +33,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return DebianPackages.isDebian(facts) && facts.usesSystemd();
     }
 
@@ -83,13 +83,13 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(AptPackages.download(packageSpecs(version, listing)));
+    public Command download(Optional<String> version, String listing) {
+        return AptPackages.download(packageSpecs(version, listing));
     }
 
     @Override
-    public Optional<Command> listDownloads(Optional<String> version, String listing) {
-        return Optional.of(AptDownloads.list(packageSpecs(version, listing)));
+    public Command listDownloads(Optional<String> version, String listing) {
+        return AptDownloads.list(packageSpecs(version, listing));
     }
 
     private static List<String> packageSpecs(Optional<String> version, String listing) {
@@ -110,13 +110,13 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public Optional<Command> installRootlessExtras() {
-        return Optional.of(AptPackages.installRootlessExtras("docker-ce-rootless-extras"));
+    public Command installRootlessExtras() {
+        return AptPackages.installRootlessExtras("docker-ce-rootless-extras");
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(AptPackages.installPlugin("docker-buildx-plugin"));
+    public Command installBuildx() {
+        return AptPackages.installPlugin("docker-buildx-plugin");
     }
 
     @Override
@@ -130,7 +130,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(AptPackages.DOCKER.uninstall(AptRepository.SOURCES_FILE, AptRepository.KEYRING));
+    public Command uninstall() {
+        return AptPackages.DOCKER.uninstall(AptRepository.SOURCES_FILE, AptRepository.KEYRING);
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param packages the tar of {@code .deb} files
  */
-public record OfflinePackages(InstallerFile packages) implements EngineInstaller {
+public record OfflinePackages(InstallerFile packages) implements EngineInstaller.FromFile, EngineInstaller.Removable {
 
     /** The directory on the host that contains all uploaded package sets. */
     public static final String PACKAGES_DIRECTORY = OfflineRepository.PACKAGES_DIRECTORY;
@@ -32,8 +32,8 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     private static final String DOCKER_CE = "docker-ce";
 
     @Override
-    public boolean matches(HostFacts facts) {
-        return new DebianPackages().matches(facts);
+    public boolean supports(HostFacts facts) {
+        return new DebianPackages().supports(facts);
     }
 
     @Override
@@ -48,21 +48,10 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     }
 
     @Override
-    public Command checkDns() {
-        return Command.readOnly("true");
-    }
-
-    @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
         return AptScript.of(InstallerFile.REFUSE_FUNCTION
                 + PackageScript.waitForCloudInit(facts)
                 + repository().script(packages, archivePath()));
-    }
-
-    /** Returns false, because a file that is pinned by its checksum cannot change. */
-    @Override
-    public boolean isRetryable() {
-        return false;
     }
 
     /** Lists every package that was ever uploaded, with its directory. */
@@ -166,7 +155,7 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(AptPackages.EITHER.uninstall(PACKAGES_DIRECTORY));
+    public Command uninstall() {
+        return AptPackages.EITHER.uninstall(PACKAGES_DIRECTORY);
     }
 }

@@ -13,18 +13,13 @@ import java.util.Optional;
 public final class FlatcarSystem implements EngineInstaller {
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return facts.system().equals("flatcar") && facts.usesSystemd();
     }
 
     @Override
     public String source() {
         return "packages, because Flatcar ships it with the operating system";
-    }
-
-    @Override
-    public Command checkDns() {
-        return Command.readOnly("true");
     }
 
     @Override
@@ -53,8 +48,4 @@ public final class FlatcarSystem implements EngineInstaller {
         return Command.readOnly("false");
     }
 
-    @Override
-    public Command releaseHold() {
-        return Command.mutating("true");
-    }
 }

@@ -28,14 +28,9 @@ public final class BundledEngine {
 
     private BundledEngine() {}
 
-    /** Returns the engine file to install if the bundle contains an engine part of the given kind. */
-    static Optional<InstallerFile> enginePart(Entries spec, BundlePart.PartKind kind) {
-        Entries bundle = Values.entriesOf(spec, BUNDLE_KEY);
-        return Values.textOf(bundle, kind.key())
-                .map(name -> new InstallerFile(
-                        LocalFile.partReference(bundlePath(spec).orElse(""), name),
-                        false,
-                        Values.textOf(bundle, EngineSource.SHA256).orElse("")));
+    /** Returns the file to install for the name of a bundle's engine. */
+    static InstallerFile enginePart(EngineSpec.BundleBlock bundle, String name) {
+        return new InstallerFile(LocalFile.partReference(bundle.file().orElse(""), name), false, bundle.sha256().orElse(""));
     }
 
     /** Returns the refresh target with its desired spec expanded from the bundle. */
@@ -51,28 +46,26 @@ public final class BundledEngine {
      * Returns the spec expanded from its bundle. If the bundle cannot be read, uses the contents stored in the state.
      */
     public static Entries expand(Path directory, Entries spec, Optional<Entries> stored) {
-        Optional<String> file = bundlePath(spec);
-        if (file.isEmpty() || isExpanded(spec)) {
+        EngineSpec engine = EngineSpec.of(spec);
+Optional<String> file = engine.bundled().file();
+        if (file.isEmpty() || isExpanded(engine)) {
             return spec;
         }
         try (Bundle bundle = Bundle.open(directory.resolve(file.get()))) {
-            return withContents(spec, file.get(), bundle.manifest());
+            return withContents(spec, engine, file.get(), bundle.manifest());
         } catch (IOException e) {
             // BundleCheck reports the problem if the bundle is actually needed.
-            return stored.filter(
-                            prior -> bundlePath(prior).equals(file) && installsEngine(prior) == installsEngine(spec))
-                    .map(prior -> withPreloadedImages(
-                            spec.with(BUNDLE_KEY, prior.get(BUNDLE_KEY)), bundledImages(prior, file.get())))
-                    .orElse(spec);
+            return stored.map(EngineSpec::of).filter(prior -> prior.bundled().file().equals(file) && prior.comesFrom(EngineSource.BUNDLE) == engine.comesFrom(EngineSource.BUNDLE))
+ .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.bundle()), bundledImages(prior))).orElse(spec);
         }
     }
 
-    private static Entries withContents(Entries spec, String file, BundleManifest manifest) {
+    private static Entries withContents(Entries spec, EngineSpec configured, String file, BundleManifest manifest) {
         List<String> images = manifest.images().stream()
                 .map(part -> LocalFile.partReference(file, part.name()))
                 .toList();
-        Entries bundle = Values.entriesOf(spec, BUNDLE_KEY);
-        if (installsEngine(spec) && manifest.engine().isPresent()) {
+        Entries bundle = configured.bundle();
+        if (configured.comesFrom(EngineSource.BUNDLE) && manifest.engine().isPresent()) {
             BundlePart engine = manifest.engine().get();
             bundle = bundle.with(engine.kind().key(), Values.text(engine.name()))
                     .with(EngineSource.SHA256, Values.text(engine.sha256()));
@@ -90,25 +83,14 @@ public final class BundledEngine {
         return preload.isEmpty() ? spec : spec.with(EngineSpec.PRELOAD, new Value.Items(preload));
     }
 
-    /** Returns the path of the bundle that a spec references. */
-    public static Optional<String> bundlePath(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.FILE);
-    }
-
-    /** Returns whether the engine itself, and not only images, comes from the bundle. */
-    public static boolean installsEngine(Entries spec) {
-        return EngineSource.of(spec).filter(EngineSource.BUNDLE::equals).isPresent();
-    }
-
     /** Returns whether a spec has already been expanded from its bundle. */
-    public static boolean isExpanded(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, BUNDLE_KEY), EngineSource.SHA256)
-                        .isPresent()
-                || !bundledImages(spec, bundlePath(spec).orElse("")).isEmpty();
+    public static boolean isExpanded(EngineSpec spec) {
+return spec.bundled().sha256().isPresent() || !bundledImages(spec).isEmpty();
     }
 
-    private static List<String> bundledImages(Entries spec, String file) {
-        return Values.textsOf(spec, EngineSpec.PRELOAD).stream()
+    private static List<String> bundledImages(EngineSpec spec) {
+String file = spec.bundled().file().orElse("");
+return spec.preload().stream()
                 .filter(reference -> reference.startsWith(LocalFile.partReference(file, "")))
                 .toList();
     }

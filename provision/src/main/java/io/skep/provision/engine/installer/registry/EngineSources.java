@@ -33,26 +33,21 @@ public final class EngineSources {
      * Returns the installer for the spec's source, or empty if it does not support the host. The default source is the
      * distribution's packages.
      */
-    public static Optional<EngineInstaller> find(HostFacts facts, Entries spec) {
-        return find(facts, spec, configuredSource(spec));
+    public static Optional<EngineInstaller> find(HostFacts facts, EngineSpec spec) {
+        return find(facts, spec, spec.sourceOrDefault());
     }
 
-    private static Optional<EngineInstaller> find(HostFacts facts, Entries spec, EngineSource source) {
-        return switch (source) {
-            case DISTRIBUTION -> Installers.find(facts);
-            case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
-            case ARCHIVE ->
-                installerFile(spec, source)
-                        .<EngineInstaller>map(BinaryArchive::new)
-                        .filter(installer -> installer.matches(facts));
-            case BUNDLE -> bundleInstaller(spec).filter(installer -> installer.matches(facts));
-            case SCRIPT ->
-                installerFile(spec, source)
-                        .<EngineInstaller>map(script -> new InstallScript(
-                                script, Values.textOf(spec, EngineSpec.VERSION).orElse("")))
-                        .filter(installer -> installer.matches(facts));
-            case NONE -> Optional.empty();
-        };
+    /** Returns the installer that the spec would have with another source. */
+public static Optional<EngineInstaller> find(HostFacts facts, EngineSpec spec, EngineSource source) {
+        Optional<? extends EngineInstaller> installer = switch (source) {
+ case DISTRIBUTION -> Installers.find(facts);
+ case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
+ case ARCHIVE -> installerFile(spec.archive()).map(BinaryArchive::new);
+ case BUNDLE -> bundleInstaller(spec.bundled());
+ case SCRIPT -> installerFile(spec.script()).map(script -> new InstallScript(script, spec.version().orElse("")));
+ case NONE -> Optional.empty();
+};
+return installer.filter(candidate -> candidate.supports(facts)).map(EngineInstaller.class::cast);
     }
 
     /**
@@ -60,33 +55,30 @@ public final class EngineSources {
      *
      * @throws UserError if no installer supports the host
      */
-    public static EngineInstaller require(String host, HostFacts facts, Entries spec) {
+    public static EngineInstaller require(String host, HostFacts facts, EngineSpec spec) {
         return find(facts, spec)
                 .orElseThrow(() -> new UserError(host + ": " + unsupportedReason(facts, spec)
                         + ". Install Docker Engine on the host manually, and skep will configure it"));
     }
 
     /** Returns a message that explains why no installer supports the host. */
-    public static String unsupportedReason(HostFacts facts, Entries spec) {
-        return switch (configuredSource(spec)) {
+    public static String unsupportedReason(HostFacts facts, EngineSpec spec) {
+        String host = "; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+return switch (spec.sourceOrDefault()) {
             case DISTRIBUTION -> Installers.unsupportedReason(facts);
             case DOCKER ->
-                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs "
-                        + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd" + host;
             case ARCHIVE, SCRIPT ->
-                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs "
-                        + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "installing Docker Engine from an archive or a script requires Linux with systemd" + host;
             case BUNDLE ->
                 "the engine in the bundle is for "
-                        + (BundledEngine.enginePart(spec, BundlePart.PartKind.PACKAGES)
-                                        .isPresent()
+                        + (spec.bundled().packages().isPresent()
                                 ? "Debian and Ubuntu"
                                 : "Linux with systemd")
-                        + "; this host runs " + facts.displayName()
-                        + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                        + host;
             case NONE ->
                 "source = \"none\" prevents skep from installing Docker Engine"
-                        + Values.textOf(spec, EngineSpec.VERSION)
+                        + spec.version()
                                 .map(version -> " " + version)
                                 .orElse("");
         };
@@ -96,7 +88,7 @@ public final class EngineSources {
      * Returns the first source that recognizes the installed engine, trying the spec's source first. Returns empty if
      * the engine was installed some other way.
      */
-    public static Optional<EngineSource> detectOrigin(ReadOnlyConnection host, HostFacts facts, Entries spec)
+    public static Optional<EngineSource> detectOrigin(ReadOnlyConnection host, HostFacts facts, EngineSpec spec)
             throws RemoteException, InterruptedException {
         for (EngineSource source : sourcesByPriority(spec)) {
             Optional<EngineInstaller> installer = find(facts, spec, source);
@@ -109,47 +101,34 @@ public final class EngineSources {
     }
 
     /** Returns every installer that supports the host, starting with the one for the spec's source. */
-    public static List<EngineInstaller> candidates(HostFacts facts, Entries spec) {
+    public static List<EngineInstaller> candidates(HostFacts facts, EngineSpec spec) {
         return sourcesByPriority(spec).stream()
                 .flatMap(source -> find(facts, spec, source).stream())
                 .toList();
     }
 
-    private static Set<EngineSource> sourcesByPriority(Entries spec) {
-        Set<EngineSource> order = new LinkedHashSet<>(List.of(configuredSource(spec)));
+    private static Set<EngineSource> sourcesByPriority(EngineSpec spec) {
+        Set<EngineSource> order = new LinkedHashSet<>(List.of(spec.sourceOrDefault()));
         order.addAll(Arrays.asList(EngineSource.values()));
         return order;
-    }
-
-    private static EngineSource configuredSource(Entries spec) {
-        return EngineSource.of(spec).orElse(EngineSource.DISTRIBUTION);
     }
 
     private static Optional<EngineInstaller> dockerInstaller(HostFacts facts, DockerRepository docker) {
         return Stream.concat(
                         Stream.of(new DockerPackages(docker, facts)), RpmPackages.dockerInstallers(docker).stream())
-                .filter(installer -> installer.matches(facts))
+                .filter(installer -> installer.supports(facts))
                 .findFirst();
     }
 
-    private static Optional<EngineInstaller> bundleInstaller(Entries spec) {
-        return BundledEngine.enginePart(spec, BundlePart.PartKind.ARCHIVE)
-                .<EngineInstaller>map(BinaryArchive::new)
-                .or(() -> BundledEngine.enginePart(spec, BundlePart.PartKind.PACKAGES)
-                        .map(OfflinePackages::new));
+    private static Optional<EngineInstaller> bundleInstaller(EngineSpec.BundleBlock bundle) {
+return bundle.archive().<EngineInstaller>map(name -> new BinaryArchive(BundledEngine.enginePart(bundle, name))).or(() -> bundle.packages().map(name -> new OfflinePackages(BundledEngine.enginePart(bundle, name))));
     }
 
     /**
      * Returns the archive or script that the spec configures for a source, or empty if it configures none. Without that
      * file the source has no installer, so {@link #detectOrigin} skips it.
      */
-    private static Optional<InstallerFile> installerFile(Entries spec, EngineSource source) {
-        Entries configured = Values.entriesOf(spec, source.keyword());
-        Optional<String> url = Values.textOf(configured, EngineSource.URL);
-        return url.or(() -> Values.textOf(configured, EngineSource.FILE))
-                .map(location -> new InstallerFile(
-                        location,
-                        url.isPresent(),
-                        Values.textOf(configured, EngineSource.SHA256).orElse("")));
+    private static Optional<InstallerFile> installerFile(EngineSpec.SourceFile block) {
+return block.url().or(block::file).map(location -> new InstallerFile(location, block.url().isPresent(), block.sha256()));
     }
 }

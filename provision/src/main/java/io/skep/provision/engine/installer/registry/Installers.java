@@ -29,7 +29,7 @@ public final class Installers {
 
     /** Returns the first installer that supports the host. */
     public static Optional<EngineInstaller> find(HostFacts facts) {
-        return ALL.stream().filter(installer -> installer.matches(facts)).findFirst();
+        return ALL.stream().filter(installer -> installer.supports(facts)).findFirst();
     }
 
     /** Returns a message that explains why no installer supports the host. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record RpmPackages(
         String source, Set<String> systems, String enginePackage, String cliPackage, Optional<RpmRepository> repository)
-        implements EngineInstaller {
+        implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
 
     private static final String FIND_PACKAGE_MANAGER = "tool=$(command -v dnf || command -v yum) || exit 1\n";
 
@@ -86,7 +86,7 @@ public record RpmPackages(
     }
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return systems.contains(facts.system())
                 && facts.usesSystemd()
                 && PACKAGE_MANAGERS.contains(facts.packageManager());
@@ -145,12 +145,12 @@ public record RpmPackages(
 
     /** Leaves the version locks in place and only ignores them. dnf 5 has them built in, and the others use a plug-in. */
     @Override
-    public Optional<Command> download(Optional<String> version, String listing) {
-        return Optional.of(PackageScript.of(findPackageManager() + """
+    public Command download(Optional<String> version, String listing) {
+        return PackageScript.of(findPackageManager() + """
             ignore=--disableplugin=versionlock
             case $("$tool" --version) in dnf5*) ignore='--setopt=disable_excludes=*' ;; esac
             "$tool" -y "$ignore" install --downloadonly %s
-            """.formatted(quotedSpecs(version, listing))));
+            """.formatted(quotedSpecs(version, listing)));
     }
 
     private String quotedSpecs(Optional<String> version, String listing) {
@@ -167,9 +167,9 @@ public record RpmPackages(
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y install "
-                + (repository.isPresent() ? "docker-buildx-plugin" : "docker-buildx") + "\n"));
+    public Command installBuildx() {
+        return PackageScript.of(FIND_PACKAGE_MANAGER + "\"$tool\" -y install "
+                + (repository.isPresent() ? "docker-buildx-plugin" : "docker-buildx") + "\n");
     }
 
     @Override
@@ -196,14 +196,14 @@ public record RpmPackages(
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(PackageScript.of(findPackageManager() + "\"$tool\" -y remove " + enginePackage + " "
-                + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT));
+    public Command uninstall() {
+        return PackageScript.of(findPackageManager() + "\"$tool\" -y remove " + enginePackage + " "
+                + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT);
     }
 
     @Override
-    public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(PackageScript.waitForCloudInit(facts) + findPackageManager()
-                + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n"));
+    public Command upgradeSystem(HostFacts facts) {
+        return PackageScript.of(PackageScript.waitForCloudInit(facts) + findPackageManager()
+                + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n");
     }
 }

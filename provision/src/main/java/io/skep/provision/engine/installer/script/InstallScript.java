@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param script the script's location and checksum
  * @param version the requested version; empty if any version is acceptable
  */
-public record InstallScript(InstallerFile script, String version) implements EngineInstaller {
+public record InstallScript(InstallerFile script, String version) implements EngineInstaller.FromFile {
 
     /** The marker file that is created when a script starts, and contains "done" once the script has succeeded. */
     public static final String STATUS_FILE = "/var/lib/skep/engine-script";
@@ -26,7 +26,7 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     public static final String SCRIPT_PATH_PREFIX = "/var/lib/skep/archives/install-";
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return facts.usesSystemd();
     }
 
@@ -41,20 +41,10 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     }
 
     @Override
-    public Command checkDns() {
-        return Command.readOnly("true");
-    }
-
-    @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
         return PackageScript.of(InstallerFile.REFUSE_FUNCTION
                 + PackageScript.waitForCloudInit(facts)
                 + script.fetchAndVerifyScript(remotePath()));
-    }
-
-    @Override
-    public boolean isRetryable() {
-        return false;
     }
 
     /** Reports the requested version as available, because a script cannot be queried for its versions. */
@@ -69,7 +59,7 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     }
 
     @Override
-    public boolean matches(String requested, String available) {
+    public boolean satisfies(String requested, String available) {
         return requested.equals(available);
     }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Installs the {@code docker} package on openSUSE, and on SUSE Linux Enterprise with the Containers module enabled. The
  * version is held with zypper locks.
  */
-public final class SusePackages implements EngineInstaller {
+public final class SusePackages implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
 
     private static final Set<String> SYSTEMS =
             Set.of("opensuse-leap", "opensuse-tumbleweed", "sles", "sled", "sles_sap");
@@ -43,7 +43,7 @@ public final class SusePackages implements EngineInstaller {
             """;
 
     @Override
-    public boolean matches(HostFacts facts) {
+    public boolean supports(HostFacts facts) {
         return SYSTEMS.contains(facts.system())
                 && facts.usesSystemd()
                 && facts.packageManager().equals("zypper");
@@ -81,7 +81,7 @@ public final class SusePackages implements EngineInstaller {
     }
 
     @Override
-    public boolean matches(String requested, String version) {
+    public boolean satisfies(String requested, String version) {
         return EngineVersion.matchesPackage(toEngineVersion(requested), version);
     }
 
@@ -99,12 +99,12 @@ public final class SusePackages implements EngineInstaller {
      * zypper download} exits with 0 even if it fails, so a second call asks for the file, which only XML output names.
      */
     @Override
-    public Optional<Command> download(Optional<String> version, String listing) {
+    public Command download(Optional<String> version, String listing) {
         String spec = "docker" + versionSuffix(version, listing);
-        return Optional.of(PackageScript.of(ZYPPER_FUNCTION + "zypp download " + spec + " || exit\n"
+        return PackageScript.of(ZYPPER_FUNCTION + "zypp download " + spec + " || exit\n"
                 + "zypp --xmlout download " + spec + " | grep \"<localfile path=\" > /dev/null && exit\n"
                 + "echo \"zypper could not download " + spec + "\" >&2\n"
-                + "exit 1\n"));
+                + "exit 1\n");
     }
 
     private static String versionSuffix(Optional<String> version, String listing) {
@@ -117,8 +117,8 @@ public final class SusePackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> installBuildx() {
-        return Optional.of(PackageScript.of(ZYPPER_FUNCTION + "zypp install --no-recommends docker-buildx\n"));
+    public Command installBuildx() {
+        return PackageScript.of(ZYPPER_FUNCTION + "zypp install --no-recommends docker-buildx\n");
     }
 
     @Override
@@ -145,14 +145,14 @@ public final class SusePackages implements EngineInstaller {
     }
 
     @Override
-    public Optional<Command> uninstall() {
-        return Optional.of(
-                PackageScript.of(ZYPPER_FUNCTION + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n"));
+    public Command uninstall() {
+        return 
+                PackageScript.of(ZYPPER_FUNCTION + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n");
     }
 
     @Override
-    public Optional<Command> upgradeSystem(HostFacts facts) {
-        return Optional.of(PackageScript.of(
-                PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh && zypp update\n"));
+    public Command upgradeSystem(HostFacts facts) {
+        return PackageScript.of(
+                PackageScript.waitForCloudInit(facts) + ZYPPER_FUNCTION + "zypp refresh && zypp update\n");
     }
 }

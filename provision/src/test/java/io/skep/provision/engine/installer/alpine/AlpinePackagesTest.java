@@ -24,8 +24,8 @@ class AlpinePackagesTest {
     void parses_versions_from_apk_policy() {
         assertThat(packages.parseVersions(POLICY)).containsExactly("28.3.3-r4", "28.3.3-r1");
         assertThat(packages.parseVersions("")).isEmpty();
-        assertThat(packages.matches("28.3", "28.3.3-r4")).isTrue();
-        assertThat(packages.matches("28.3.30", "28.3.3-r4")).isFalse();
+        assertThat(packages.satisfies("28.3", "28.3.3-r4")).isTrue();
+        assertThat(packages.satisfies("28.3.30", "28.3.3-r4")).isFalse();
     }
 
     @Test

@@ -24,8 +24,8 @@ class ArchPackagesTest {
         assertThat(packages.parseVersions(PACKAGE_INFO)).containsExactly("29.1.2-1");
         assertThat(packages.parseVersions("error: package 'docker' was not found\n"))
                 .isEmpty();
-        assertThat(packages.matches("29.1", "29.1.2-1")).isTrue();
-        assertThat(packages.matches("28", "29.1.2-1")).isFalse();
+        assertThat(packages.satisfies("29.1", "29.1.2-1")).isTrue();
+        assertThat(packages.satisfies("28", "29.1.2-1")).isFalse();
     }
 
     @Test

@@ -21,8 +21,8 @@ class BinaryArchiveTest {
 
     @Test
     void supports_any_system_with_systemd() {
-        assertThat(FROM_URL.matches(facts("slackware", "systemd"))).isTrue();
-        assertThat(FROM_URL.matches(facts("alpine", "openrc"))).isFalse();
+        assertThat(FROM_URL.supports(facts("slackware", "systemd"))).isTrue();
+        assertThat(FROM_URL.supports(facts("alpine", "openrc"))).isFalse();
     }
 
     @Test

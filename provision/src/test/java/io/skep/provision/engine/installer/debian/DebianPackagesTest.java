@@ -32,7 +32,7 @@ class DebianPackagesTest {
     })
     void supports_debian_and_ubuntu_with_a_known_init_system(
             String system, String init, String tool, boolean expected) {
-        assertThat(packages.matches(facts(system, init, tool, false))).isEqualTo(expected);
+        assertThat(packages.supports(facts(system, init, tool, false))).isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -106,8 +106,8 @@ class DockerPackagesTest {
         assertThat(packages.checkOrigin().mutates()).isFalse();
         assertThat(packages.checkDns().mutates()).isFalse();
         assertThat(packages.replaces()).containsExactly(EngineSource.DISTRIBUTION);
-        assertThat(packages.matches(facts("fedora", "43"))).isFalse();
-        assertThat(packages.matches(HostFacts.parse("system=debian\ninit=sysvinit\npackages=apt-get\n")))
+        assertThat(packages.supports(facts("fedora", "43"))).isFalse();
+        assertThat(packages.supports(HostFacts.parse("system=debian\ninit=sysvinit\npackages=apt-get\n")))
                 .isFalse();
     }
 

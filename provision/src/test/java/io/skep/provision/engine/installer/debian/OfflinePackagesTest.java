@@ -33,8 +33,8 @@ class OfflinePackagesTest {
 
     @Test
     void supports_debian_and_ubuntu() {
-        assertThat(packages.matches(facts("debian", "apt-get"))).isTrue();
-        assertThat(packages.matches(facts("rocky", "dnf"))).isFalse();
+        assertThat(packages.supports(facts("debian", "apt-get"))).isTrue();
+        assertThat(packages.supports(facts("rocky", "dnf"))).isFalse();
     }
 
     @Test

@@ -63,10 +63,10 @@ class RpmPackagesTest {
 
     @Test
     void matches_a_version_by_prefix() {
-        assertThat(rocky.matches("28.5", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.matches("28", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.matches("28.5.2-1.el9", "28.5.2-1.el9")).isTrue();
-        assertThat(rocky.matches("2", "28.5.2-1.el9")).isFalse();
+        assertThat(rocky.satisfies("28.5", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.satisfies("28", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.satisfies("28.5.2-1.el9", "28.5.2-1.el9")).isTrue();
+        assertThat(rocky.satisfies("2", "28.5.2-1.el9")).isFalse();
     }
 
     @Test
@@ -172,9 +172,9 @@ class RpmPackagesTest {
         for (Command command : List.of(
                 installer.prepare(facts, true),
                 installer.listVersions(),
-                installer.download(Optional.empty(), "").orElseThrow(),
+                ((RpmPackages) installer).download(Optional.empty(), ""),
                 installer.install(Optional.empty(), ""),
-                installer.upgradeSystem(facts).orElseThrow())) {
+                ((RpmPackages) installer).upgradeSystem(facts))) {
             String line = command.line().replaceAll("/etc/((dnf|yum)/vars/)?", "");
             assertThat(shell.run(line).exit()).isZero();
         }
@@ -197,7 +197,7 @@ class RpmPackagesTest {
 
     private static EngineInstaller installerFor(String system, String version, String tool) {
         return RpmPackages.all().stream()
-                .filter(candidate -> candidate.matches(facts(system, version, tool)))
+                .filter(candidate -> candidate.supports(facts(system, version, tool)))
                 .findFirst()
                 .orElseThrow();
     }

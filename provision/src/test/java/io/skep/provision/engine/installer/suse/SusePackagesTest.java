@@ -31,10 +31,10 @@ class SusePackagesTest {
     void reports_versions_in_the_engine_notation() {
         assertThat(packages.parseVersions(SEARCH_OUTPUT)).containsExactly("28.5.1-ce-1.1", "28.3.3-ce-1.1");
         assertThat(packages.parseVersions("No matching items found.\n")).isEmpty();
-        assertThat(packages.matches("28.3", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.matches("28.3.3", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.matches("28.3.3_ce-1.1", "28.3.3-ce-1.1")).isTrue();
-        assertThat(packages.matches("28.5", "28.3.3-ce-1.1")).isFalse();
+        assertThat(packages.satisfies("28.3", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.satisfies("28.3.3", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.satisfies("28.3.3_ce-1.1", "28.3.3-ce-1.1")).isTrue();
+        assertThat(packages.satisfies("28.5", "28.3.3-ce-1.1")).isFalse();
     }
 
     @Test
@@ -66,7 +66,7 @@ class SusePackagesTest {
     void a_download_fails_unless_zypper_names_the_file() throws Exception {
         LocalShell shell = new LocalShell(directory);
         Command download =
-                packages.download(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT).orElseThrow();
+                packages.download(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT);
 
         shell.stub("zypper", "case $* in *--xmlout*) echo '<localfile/>';; esac");
         assertThat(shell.run(download))

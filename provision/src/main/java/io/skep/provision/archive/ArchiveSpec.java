@@ -1,0 +1,19 @@
+package io.skep.provision.archive;
+
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+/** The spec of an archive. The file is empty while it is unknown. */
+public record ArchiveSpec(Optional<String> file, List<String> build) {
+    private static final SpecReader<ArchiveSpec> READER = SpecReader.of(ArchiveSpec.class, ArchiveBlock.SCHEMA);
+
+    public static ArchiveSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    /** Returns the path for step descriptions. */
+    String displayPath() {
+        return file.orElse("(unknown)");
+    }
+}

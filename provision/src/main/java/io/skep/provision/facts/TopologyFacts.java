@@ -1,0 +1,85 @@
+package io.skep.provision.facts;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
+import java.util.Map;
+import java.util.List;
+import java.util.Optional;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+/** The fields that this module reads from the resources of other modules. */
+public final class TopologyFacts {
+    private TopologyFacts() {}
+
+    /** A host's spec ({@code driver}, {@code settings}) or outputs ({@code port}, {@code key}). */
+    public record Host(String driver, DriverSettings settings, Optional<Long> port, String key) {
+        private static final SpecReader<Host> READER = SpecReader.of(Host.class);
+
+        /** The address is a {@link Value} so that a message can leave out a sensitive one. */
+        public record DriverSettings(Value address) {}
+
+        public static Host of(Entries values) {
+            return READER.read(values);
+        }
+    }
+
+    /** A swarm node's spec, or its outputs, which have {@code role} and {@code address}. */
+    public record SwarmNode(
+            Optional<String> role,
+            Optional<String> address,
+            Optional<String> advertiseAddr,
+            @Named("advertise_addr") Value rawAdvertiseAddr,
+            Optional<String> listenAddr,
+            Optional<String> dataPathAddr) {
+        private static final SpecReader<SwarmNode> READER = SpecReader.of(SwarmNode.class);
+
+        public static SwarmNode of(Entries values) {
+            return READER.read(values);
+        }
+
+        public boolean isManager() {
+            return role.equals(Optional.of("manager"));
+        }
+
+        public boolean isWorker() {
+            return role.equals(Optional.of("worker"));
+        }
+    }
+
+    /** The swarm's spec. */
+    public record Swarm(int dataPathPort, List<String> defaultAddrPool) {
+        private static final SpecReader<Swarm> READER = SpecReader.of(Swarm.class);
+
+        public Swarm {
+            dataPathPort = dataPathPort > 0 ? dataPathPort : 4789;
+        }
+
+        /** Returns the swarm of a topology, with Docker's defaults if it declares none. */
+        public static Swarm in(Map<Address, Resource> resources) {
+            Resource swarm = resources.get(Address.of(Kinds.SWARM, "cluster"));
+            return READER.read(swarm == null ? Entries.NONE : swarm.spec());
+        }
+    }
+
+    /** A network's spec. */
+    public record Network(
+            @Default("overlay") String driver,
+            Optional<Long> mtu,
+            @Named("mtu") Value rawMtu,
+            boolean ingress,
+            Optional<String> subnet) {
+        private static final SpecReader<Network> READER = SpecReader.of(Network.class);
+
+        public static Network of(Entries spec) {
+            return READER.read(spec);
+        }
+
+        public boolean isOverlay() {
+            return driver.equals("overlay");
+        }
+    }
+}
