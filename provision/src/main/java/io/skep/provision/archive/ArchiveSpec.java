@@ -4,6 +4,7 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+
 /** The spec of an archive. The file is empty while it is unknown. */
 public record ArchiveSpec(Optional<String> file, List<String> build) {
     private static final SpecReader<ArchiveSpec> READER = SpecReader.of(ArchiveSpec.class, ArchiveBlock.SCHEMA);

@@ -15,7 +15,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -99,5 +98,4 @@ public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("build-archive", BuildArchive.class, "remove-archive", RemoveArchive.class);
     }
-
 }

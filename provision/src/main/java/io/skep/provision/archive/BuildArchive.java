@@ -8,7 +8,6 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

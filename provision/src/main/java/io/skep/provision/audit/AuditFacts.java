@@ -53,9 +53,9 @@ public record AuditFacts(
         Set<String> escalatableContainerIds) {
 
     private static final SpecReader<EngineInfo> INFO = SpecReader.of(EngineInfo.class);
-private static final SpecReader<Overlay> NETWORK = SpecReader.of(Overlay.class);
+    private static final SpecReader<Overlay> NETWORK = SpecReader.of(Overlay.class);
 
-/** Maps dockerd's short flags to their long names. */
+    /** Maps dockerd's short flags to their long names. */
     private static final Map<String, String> SHORT_FLAGS = Map.of("-D", "--debug", "-H", "--host", "-l", "--log-level");
 
     /**
@@ -66,19 +66,32 @@ private static final SpecReader<Overlay> NETWORK = SpecReader.of(Overlay.class);
     public record FilePermissions(int mode, String owner) {}
 
     /** What the probe prints from {@code docker info}. {@code trouble} is the swarm's error. */
-record EngineInfo(String version, String driver, String logging, List<String> security, boolean restore, boolean experimental, @Default("inactive") String swarm, boolean manager, long managers, String trouble, Cluster cluster) {
-record Cluster(@Named("Spec") ClusterSpec spec) {}
+    record EngineInfo(
+            String version,
+            String driver,
+            String logging,
+            List<String> security,
+            boolean restore,
+            boolean experimental,
+            @Default("inactive") String swarm,
+            boolean manager,
+            long managers,
+            String trouble,
+            Cluster cluster) {
+        record Cluster(@Named("Spec") ClusterSpec spec) {}
 
-record ClusterSpec(@Named("EncryptionConfig") Encryption encryption, @Named("CAConfig") CaConfig ca) {}
+        record ClusterSpec(
+                @Named("EncryptionConfig") Encryption encryption,
+                @Named("CAConfig") CaConfig ca) {}
 
-record Encryption(@Named("AutoLockManagers") boolean autolock) {}
+        record Encryption(@Named("AutoLockManagers") boolean autolock) {}
 
-record CaConfig(@Named("NodeCertExpiry") long nodeCertExpiryNanos) {}
-}
+        record CaConfig(@Named("NodeCertExpiry") long nodeCertExpiryNanos) {}
+    }
 
-record Overlay(@Default("?") String name, Entries options) {}
+    record Overlay(@Default("?") String name, Entries options) {}
 
-/** Parses the output of {@link AuditProbe#COMMAND}. */
+    /** Parses the output of {@link AuditProbe#COMMAND}. */
     static AuditFacts parse(String output) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
         output.lines().forEach(line -> {
@@ -101,9 +114,13 @@ record Overlay(@Default("?") String name, Entries options) {}
                 lines.containsKey("apart"),
                 valuesOf(lines, "socket"),
                 valuesOf(lines, "managers"),
-                valuesOf(lines, "container").stream().map(JsonValues::parseEntries).map(ContainerInspection::of)
+                valuesOf(lines, "container").stream()
+                        .map(JsonValues::parseEntries)
+                        .map(ContainerInspection::of)
                         .toList(),
-                valuesOf(lines, "network").stream().map(JsonValues::parseEntries).map(NETWORK::read)
+                valuesOf(lines, "network").stream()
+                        .map(JsonValues::parseEntries)
+                        .map(NETWORK::read)
                         .toList(),
                 new TreeSet<>(valuesOf(lines, "sshd")),
                 new TreeSet<>(valuesOf(lines, "free")));
@@ -142,9 +159,9 @@ record Overlay(@Default("?") String name, Entries options) {}
     }
 
     /** Returns a list from daemon.json. */
-List<String> listSetting(String key) {
-return Values.textsOf(daemonJson, key);
-}
+    List<String> listSetting(String key) {
+        return Values.textsOf(daemonJson, key);
+    }
 
     /**
      * Returns whether a setting has a non-empty value in daemon.json or appears on the command line.

@@ -1,7 +1,5 @@
 package io.skep.provision.audit;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -64,8 +62,7 @@ final class ContainerControls {
                     "5.10",
                     "Containers do not use the host network",
                     "on the host network",
-                    container -> container.host().networkMode().equals("host")
-                            || container.isOnNetwork("host")),
+                    container -> container.host().networkMode().equals("host") || container.isOnNetwork("host")),
             forContainers(
                     "5.11",
                     "Containers have a memory limit",
@@ -123,9 +120,7 @@ final class ContainerControls {
             CisControl.forEngine("5.22", "Containers have a seccomp profile", facts -> {
                 boolean enabledByDefault = DaemonControls.hasDefaultSeccompProfile(facts);
                 return checkContainers(
-                        facts,
-                        "seccomp disabled",
-                        container -> container.isSeccompDisabled(enabledByDefault));
+                        facts, "seccomp disabled", container -> container.isSeccompDisabled(enabledByDefault));
             }),
             CisControl.manual("5.23", "`docker exec --privileged` is not used", REVIEW_AUDIT_LOG),
             CisControl.manual("5.24", "`docker exec --user=root` is not used", REVIEW_AUDIT_LOG),
@@ -143,14 +138,10 @@ final class ContainerControls {
                         "can gain privileges",
                         container -> facts.escalatableContainerIds().contains(container.id())
                                 || container.hasSecurityOption("no-new-privileges=false")
-                                || (!enabledByDefault
-                                        && !container.hasSecurityOption("no-new-privileges")));
+                                || (!enabledByDefault && !container.hasSecurityOption("no-new-privileges")));
             }),
             forContainers(
-                    "5.27",
-                    "Containers have a health check",
-                    "no health check",
-                    container -> !container.health()),
+                    "5.27", "Containers have a health check", "no health check", container -> !container.health()),
             CisControl.manual(
                     "5.28",
                     "Containers run the latest version of their image",
@@ -181,7 +172,8 @@ final class ContainerControls {
     private ContainerControls() {}
 
     /** Creates a control that fails if any running container matches the predicate. */
-    static CisControl forContainers(String number, String title, String problem, Predicate<ContainerInspection> violates) {
+    static CisControl forContainers(
+            String number, String title, String problem, Predicate<ContainerInspection> violates) {
         return CisControl.forEngine(number, title, facts -> checkContainers(facts, problem, violates));
     }
 
@@ -192,12 +184,12 @@ final class ContainerControls {
                 ? checkContainers(
                         facts,
                         "no SELinux label",
-                        container ->
-                                !engineUsesSelinux || container.hasSecurityOption("label=disable"))
+                        container -> !engineUsesSelinux || container.hasSecurityOption("label=disable"))
                 : ControlResult.notApplicable("SELinux is not enabled on the host");
     }
 
-    private static ControlResult checkContainers(AuditFacts facts, String problem, Predicate<ContainerInspection> violates) {
+    private static ControlResult checkContainers(
+            AuditFacts facts, String problem, Predicate<ContainerInspection> violates) {
         List<String> violators = facts.containers().stream()
                 .filter(violates)
                 .map(ContainerInspection::displayName)
@@ -208,6 +200,6 @@ final class ContainerControls {
         return violators.isEmpty()
                 ? ControlResult.pass(
                         "all running containers comply (" + facts.containers().size() + ")")
-                : ControlResult.fail(problem + ": " + AbbreviatedList.format(violators));
+                : ControlResult.fail(problem + ": " + ControlResult.abbreviate(violators));
     }
 }

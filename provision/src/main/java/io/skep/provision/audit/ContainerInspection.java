@@ -3,17 +3,25 @@ package io.skep.provision.audit;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.SpecReader.Named;
-import java.util.Map;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Answers security questions about a container from its {@code docker inspect} data. */
-record ContainerInspection(String id, @Default("?") String name, String apparmor, String user, boolean health, List<Mount> mounts, Entries networks, Map<String, List<PortBinding>> ports, HostConfig host) {
+record ContainerInspection(
+        String id,
+        @Default("?") String name,
+        String apparmor,
+        String user,
+        boolean health,
+        List<Mount> mounts,
+        Entries networks,
+        Map<String, List<PortBinding>> ports,
+        HostConfig host) {
 
     /** The capabilities that the engine grants to a container by default. */
     private static final Set<String> DEFAULT_CAPABILITIES = Set.of(
@@ -41,26 +49,48 @@ record ContainerInspection(String id, @Default("?") String name, String apparmor
 
     private static final SpecReader<ContainerInspection> READER = SpecReader.of(ContainerInspection.class);
 
-record Mount(@Named("Source") String source, @Named("RW") boolean writable, @Named("Propagation") String propagation) {}
+    record Mount(
+            @Named("Source") String source,
+            @Named("RW") boolean writable,
+            @Named("Propagation") String propagation) {}
 
-record PortBinding(@Named("HostIp") String address, @Named("HostPort") String port) {}
+    record PortBinding(
+            @Named("HostIp") String address,
+            @Named("HostPort") String port) {}
 
-record RestartPolicy(@Named("Name") String name, @Named("MaximumRetryCount") long maxRetries) {}
+    record RestartPolicy(
+            @Named("Name") String name,
+            @Named("MaximumRetryCount") long maxRetries) {}
 
-record HostConfig(@Named("Privileged") boolean privileged, @Named("ReadonlyRootfs") boolean readonlyRootfs, @Named("SecurityOpt") List<String> securityOpt, @Named("CapAdd") List<String> capAdd, @Named("Devices") List<Value> devices, @Named("NetworkMode") String networkMode, @Named("PidMode") String pidMode, @Named("IpcMode") String ipcMode, @Named("UTSMode") String utsMode, @Named("UsernsMode") String usernsMode, @Named("CgroupParent") String cgroupParent, @Named("Memory") long memory, @Named("PidsLimit") long pidsLimit, @Named("CpuShares") long cpuShares, @Named("NanoCpus") long nanoCpus, @Named("CpuQuota") long cpuQuota, @Named("RestartPolicy") RestartPolicy restartPolicy) {}
+    record HostConfig(
+            @Named("Privileged") boolean privileged,
+            @Named("ReadonlyRootfs") boolean readonlyRootfs,
+            @Named("SecurityOpt") List<String> securityOpt,
+            @Named("CapAdd") List<String> capAdd,
+            @Named("Devices") List<Value> devices,
+            @Named("NetworkMode") String networkMode,
+            @Named("PidMode") String pidMode,
+            @Named("IpcMode") String ipcMode,
+            @Named("UTSMode") String utsMode,
+            @Named("UsernsMode") String usernsMode,
+            @Named("CgroupParent") String cgroupParent,
+            @Named("Memory") long memory,
+            @Named("PidsLimit") long pidsLimit,
+            @Named("CpuShares") long cpuShares,
+            @Named("NanoCpus") long nanoCpus,
+            @Named("CpuQuota") long cpuQuota,
+            @Named("RestartPolicy") RestartPolicy restartPolicy) {}
 
-static ContainerInspection of(Entries container) {
-return READER.read(container);
-}
+    static ContainerInspection of(Entries container) {
+        return READER.read(container);
+    }
 
     /**
      * Returns the container's name. For a swarm task, it strips the trailing task ID and, for a global service, the
      * node ID.
      */
     String displayName() {
-return name
-                .replaceFirst("^/", "")
-                .replaceFirst("(\\.[a-z0-9]{25})+$", "");
+        return name.replaceFirst("^/", "").replaceFirst("(\\.[a-z0-9]{25})+$", "");
     }
 
     boolean runsAsRoot() {
@@ -112,9 +142,7 @@ return name
     /** Returns whether the container has neither a CPU limit nor CPU shares other than the default of 1024. */
     boolean hasUnlimitedCpu() {
         long shares = host.cpuShares();
-        return (shares == 0 || shares == DEFAULT_CPU_SHARES)
-                && host.nanoCpus() == 0
-                && host.cpuQuota() <= 0;
+        return (shares == 0 || shares == DEFAULT_CPU_SHARES) && host.nanoCpus() == 0 && host.cpuQuota() <= 0;
     }
 
     boolean isOnNetwork(String network) {
@@ -123,7 +151,7 @@ return name
 
     boolean exceedsRestartLimit() {
         long maxRetries = host.restartPolicy().maxRetries();
-return switch (host.restartPolicy().name()) {
+        return switch (host.restartPolicy().name()) {
             case "always", "unless-stopped" -> true;
             case "on-failure" -> maxRetries == 0 || maxRetries > MAX_RESTARTS;
             default -> false;
@@ -134,10 +162,11 @@ return switch (host.restartPolicy().name()) {
     boolean mountsSystemDirectory() {
         return mounts.stream().anyMatch(mount -> {
             String source = mount.source();
-            
+
             return source.equals("/")
                     || SENSITIVE_DIRECTORIES.contains(source)
-                    || (mount.writable() && SENSITIVE_DIRECTORIES.stream()
+                    || (mount.writable()
+                            && SENSITIVE_DIRECTORIES.stream()
                                     .anyMatch(directory -> source.startsWith(directory + "/")));
         });
     }
@@ -149,8 +178,7 @@ return switch (host.restartPolicy().name()) {
     }
 
     boolean hasSharedMount() {
-        return mounts.stream()
-                .anyMatch(mount -> List.of("shared", "rshared").contains(mount.propagation()));
+        return mounts.stream().anyMatch(mount -> List.of("shared", "rshared").contains(mount.propagation()));
     }
 
     boolean publishesPrivilegedPort() {
@@ -166,7 +194,6 @@ return switch (host.restartPolicy().name()) {
     }
 
     private Stream<PortBinding> portBindings() {
-return ports.values().stream().flatMap(List::stream);
+        return ports.values().stream().flatMap(List::stream);
     }
-
 }

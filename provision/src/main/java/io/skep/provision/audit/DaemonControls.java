@@ -1,6 +1,5 @@
 package io.skep.provision.audit;
 
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -103,10 +102,9 @@ final class DaemonControls {
 
     private static ControlResult checkTls(AuditFacts facts) {
         // An address without a scheme is a TCP address.
-        boolean listensOnTcp =
-                Stream.concat(facts.flagValues("--host").stream(), facts.listSetting( "hosts").stream())
-                                .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
-                        || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
+        boolean listensOnTcp = Stream.concat(facts.flagValues("--host").stream(), facts.listSetting("hosts").stream())
+                        .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
+                || facts.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
         boolean verifiesClients =
                 facts.setting("tlsverify").filter("true"::equals).isPresent();
         return listensOnTcp
@@ -119,8 +117,7 @@ final class DaemonControls {
     }
 
     private static ControlResult checkBaseSize(AuditFacts facts) {
-        boolean changed = Stream.concat(
-                        facts.arguments().stream(), facts.listSetting( "storage-opts").stream())
+        boolean changed = Stream.concat(facts.arguments().stream(), facts.listSetting("storage-opts").stream())
                 .anyMatch(argument -> argument.contains("dm.basesize"));
         return ControlResult.of(!changed, "dm.basesize is " + (changed ? "" : "not ") + "set");
     }

@@ -109,7 +109,7 @@ final class FileControls {
                             violators.isEmpty(),
                             violators.isEmpty()
                                     ? "all certificates comply"
-                                    : "not compliant: " + AbbreviatedList.format(violators))
+                                    : "not compliant: " + ControlResult.abbreviate(violators))
                     : ControlResult.notApplicable("no registry certificates are installed");
         });
     }

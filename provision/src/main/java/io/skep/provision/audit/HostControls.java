@@ -56,7 +56,7 @@ final class HostControls {
         return facts.dockerGroupMembers().isEmpty()
                 ? ControlResult.pass("the group has no members")
                 : ControlResult.manual("these members have root-equivalent access: "
-                        + AbbreviatedList.format(facts.dockerGroupMembers()));
+                        + ControlResult.abbreviate(facts.dockerGroupMembers()));
     }
 
     private static CisControl auditdControl(String number, String name) {

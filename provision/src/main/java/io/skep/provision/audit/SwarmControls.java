@@ -1,8 +1,6 @@
 package io.skep.provision.audit;
 
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,15 +19,14 @@ final class SwarmControls {
             forManager("7.2", "Managers listen on a specific address", SwarmControls::checkListenAddress),
             forManager("7.3", "Overlay networks are encrypted", facts -> {
                 List<String> unencrypted = facts.networks().stream()
-                        .filter(network ->
-                                !network.options().entries().containsKey("encrypted"))
+                        .filter(network -> !network.options().entries().containsKey("encrypted"))
                         .map(AuditFacts.Overlay::name)
                         .toList();
                 return ControlResult.of(
                         unencrypted.isEmpty(),
                         unencrypted.isEmpty()
                                 ? "all overlay networks are encrypted"
-                                : "not encrypted: " + AbbreviatedList.format(unencrypted));
+                                : "not encrypted: " + ControlResult.abbreviate(unencrypted));
             }),
             forManager(
                     "7.4",
@@ -69,8 +66,7 @@ final class SwarmControls {
                 return ControlResult.notApplicable("checked on managers only");
             }
             // Without a leader, a manager reports zero managers and placeholder settings.
-            boolean hasSwarmError =
-                    !facts.info().trouble().isEmpty();
+            boolean hasSwarmError = !facts.info().trouble().isEmpty();
             return hasSwarmError
                     ? ControlResult.manual("this manager cannot query the swarm right now")
                     : evaluator.apply(facts);
@@ -99,5 +95,4 @@ final class SwarmControls {
                         ? "listening on all addresses; set listen_addr in the host's swarm block"
                         : "listening on a specific address");
     }
-
 }

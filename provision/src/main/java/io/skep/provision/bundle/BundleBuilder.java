@@ -1,14 +1,23 @@
 package io.skep.provision.bundle;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.remote.CommandResult;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.BundlePart.PartKind;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * Creates a bundle on a machine that has, or can download, all of its parts.
@@ -49,7 +58,7 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
             Architecture architecture = switch (engine) {
                 case EngineSelection.None _ -> new LocalImages(programs).architecture();
                 case EngineSelection.Archive(Path archive) -> {
-                    Architecture archiveArchitecture = EngineArchive.detectArchitecture(archive);
+                    Architecture archiveArchitecture = detectArchitecture(archive);
                     addPart(writer, programs, PartKind.ARCHIVE, String.valueOf(archive.getFileName()), archive);
                     yield archiveArchitecture;
                 }
@@ -93,5 +102,133 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
 
     private Path parentDirectory() {
         return file.toAbsolutePath().resolveSibling("");
+    }
+
+    /**
+     * Returns the architecture of the archive's {@code docker/dockerd}.
+     *
+     * @throws IOException with a user-facing message if the file is not a valid engine archive
+     */
+    private static Architecture detectArchitecture(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException(file + " does not exist");
+        }
+        byte[] header = {};
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(
+                new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16), 1 << 16))) {
+            // Read the whole archive to detect a truncated download now, while it can still be downloaded again.
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.getName().matches("[^/]+/dockerd")) {
+                    header = tar.readNBytes(Architecture.ELF_HEADER_BYTES);
+                }
+            }
+        } catch (ZipException e) {
+            throw new IOException(file + " is not a gzip archive", e);
+        } catch (EOFException e) {
+            throw new IOException(file + " is truncated; download it again", e);
+        }
+        if (header.length == 0) {
+            throw new IOException(file + " is not a Docker static binary archive: it does not contain docker/dockerd");
+        }
+        return Architecture.ofElfHeader(header)
+                .orElseThrow(() ->
+                        new IOException(file + ": dockerd is not a Linux binary for a supported CPU architecture"));
+    }
+
+    /**
+     * A temporary directory for parts that are downloaded before they are added to a bundle. Closing it deletes it. Its
+     * name is fixed so that the next run cleans up after a killed one. Not thread-safe.
+     */
+    private record StagingDirectory(Path path) implements AutoCloseable {
+
+        /** Creates an empty directory, deleting any existing one first. */
+        static StagingDirectory recreate(Path path) throws IOException {
+            LocalDirectory.deleteRecursively(path);
+            return new StagingDirectory(Files.createDirectory(path));
+        }
+
+        @Override
+        public void close() throws IOException {
+            LocalDirectory.deleteRecursively(path);
+        }
+    }
+
+    /** Exports images with the local {@code docker} CLI, pulling them first if necessary. */
+    private record LocalImages(LocalPrograms programs) {
+
+        /** Returns the architecture of the engine that the {@code docker} CLI is connected to. */
+        Architecture architecture() throws InterruptedException {
+            String architectureName = programs.runOrThrow(List.of("docker", "version", "--format", "{{.Server.Arch}}"));
+            return Architecture.of(architectureName)
+                    .orElseThrow(() ->
+                            new UserError("The docker CLI is connected to an engine with the unsupported architecture "
+                                    + architectureName + "."));
+        }
+
+        /** Saves an image in the format that {@code docker load} reads. Pulls the image if the engine does not have it. */
+        void save(String image, Architecture architecture, Path file) throws InterruptedException {
+            String platform = "linux/" + architecture.dockerName();
+            List<String> inspectCommand =
+                    List.of("docker", "image", "inspect", "--format", "{{.Os}}/{{.Architecture}}", image);
+            CommandResult inspectResult = programs.run(inspectCommand);
+            if (!inspectResult.isSuccess()) {
+                programs.progress().accept("pulling " + image);
+                programs.runOrThrow(List.of("docker", "pull", "--platform", platform, image));
+            }
+            String actualPlatform =
+                    inspectResult.isSuccess() ? inspectResult.stdout().strip() : programs.runOrThrow(inspectCommand);
+            if (!actualPlatform.equals(platform)) {
+                throw new UserError(
+                        "The local image " + image + " is for " + actualPlatform + ", but the bundle is for " + platform
+                                + ". Pull the right image first: docker pull --platform " + platform + " " + image);
+            }
+            programs.progress().accept("saving " + image);
+            programs.runOrThrow(List.of("docker", "save", "--output", file.toString(), image));
+        }
+    }
+
+    /**
+     * Downloads the distribution's engine packages with the local apt, for hosts that run the same operating system. It
+     * installs nothing and does not require root.
+     */
+    private record LocalPackages(LocalPrograms programs) {
+
+        private static final String CLI_PACKAGE = "docker-cli";
+
+        /**
+         * Downloads the engine packages and all their dependencies. Packages that are installed locally are included,
+         * because a host may be missing any of them.
+         */
+        void download(Path directory) throws InterruptedException {
+            List<String> args = new ArrayList<>(List.of(
+                    "apt-get",
+                    "-q",
+                    "-y",
+                    "-o",
+                    "Dir::State::status=/dev/null",
+                    "-o",
+                    "Dir::Cache::archives=" + directory + "/",
+                    "-o",
+                    "Dir::Cache::pkgcache=",
+                    "-o",
+                    "Dir::Cache::srcpkgcache=",
+                    "-o",
+                    "Debug::NoLocking=true",
+                    "-o",
+                    "APT::Install-Recommends=false",
+                    "install",
+                    "--download-only",
+                    "docker.io",
+                    "apparmor",
+                    "iptables",
+                    "ca-certificates"));
+            // Since Debian 13, the CLI is a separate package.
+            if (!programs.runOrThrow(List.of("apt-cache", "madison", CLI_PACKAGE))
+                    .isEmpty()) {
+                args.add(CLI_PACKAGE);
+            }
+            programs.progress().accept("downloading docker.io and its dependencies");
+            programs.runOrThrow(args);
+        }
     }
 }

@@ -1,15 +1,14 @@
 package io.skep.provision.bundle;
 
-import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,8 +36,8 @@ public final class BundledImagesRule implements PlanCheck {
         for (Address engine : engines) {
             EngineSpec spec = EngineSpec.of(planContext.spec(engine).orElse(Entries.NONE));
             List<String> preloaded = spec.preload();
-            boolean imagesKnown = !preloaded.isEmpty()
-                    || spec.bundled().sha256().isPresent();
+            boolean imagesKnown =
+                    !preloaded.isEmpty() || spec.bundled().sha256().isPresent();
             if (!imagesKnown
                     || !preloaded.stream()
                             .allMatch(reference -> LocalFile.partName(reference).isPresent())) {

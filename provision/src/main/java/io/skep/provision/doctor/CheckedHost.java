@@ -1,17 +1,15 @@
 package io.skep.provision.doctor;
 
-import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
 import java.time.Instant;

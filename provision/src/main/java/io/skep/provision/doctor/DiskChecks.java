@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.doctor.HostInspection.EngineDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,19 +1,18 @@
 package io.skep.provision.doctor;
 
-import io.skep.provision.facts.TopologyFacts;
-import io.skep.provision.engine.spec.EngineSpec;
-import java.util.TreeMap;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Derives what a topology requires of its hosts. Has no side effects.
@@ -40,9 +39,14 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
      * its advertised one.
      */
     List<SwarmPort> probeablePorts() {
-        List<TopologyFacts.SwarmNode> nodes = resources.keySet().stream().filter(address -> address.is(Kinds.NODE)).map(this::node).toList();
-boolean hasListenAddress = nodes.stream().anyMatch(node -> node.listenAddr().isPresent());
-boolean hasDataPathAddress = nodes.stream().anyMatch(node -> node.dataPathAddr().isPresent());
+        List<TopologyFacts.SwarmNode> nodes = resources.keySet().stream()
+                .filter(address -> address.is(Kinds.NODE))
+                .map(this::node)
+                .toList();
+        boolean hasListenAddress =
+                nodes.stream().anyMatch(node -> node.listenAddr().isPresent());
+        boolean hasDataPathAddress =
+                nodes.stream().anyMatch(node -> node.dataPathAddr().isPresent());
         return ports().stream()
                 .filter(port ->
                         !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
@@ -66,14 +70,15 @@ boolean hasDataPathAddress = nodes.stream().anyMatch(node -> node.dataPathAddr()
         }
         int mtu = smallest.get().getValue().mtu();
         SortedMap<Address, TopologyFacts.Network> overlays = overlays();
-List<String> tooLarge = new ArrayList<>();
-overlays.forEach((address, network) -> {
-if (network.mtu().orElse(DEFAULT_MTU) > mtu) {
-tooLarge.add(address.toString());
-}
-});
-boolean defaultIngress = DEFAULT_MTU > mtu && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress);
-if (defaultIngress) {
+        List<String> tooLarge = new ArrayList<>();
+        overlays.forEach((address, network) -> {
+            if (network.mtu().orElse(DEFAULT_MTU) > mtu) {
+                tooLarge.add(address.toString());
+            }
+        });
+        boolean defaultIngress =
+                DEFAULT_MTU > mtu && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress);
+        if (defaultIngress) {
             tooLarge.add("the default ingress network");
         }
         return tooLarge.isEmpty()
@@ -89,7 +94,11 @@ if (defaultIngress) {
 
     /** Returns the host checks for the topology's address pools and overlay subnets. */
     public HostChecks checks() {
-        return HostChecks.of(TopologyFacts.Swarm.in(resources).defaultAddrPool(), overlays().values().stream().flatMap(network -> network.subnet().stream()).toList());
+        return HostChecks.of(
+                TopologyFacts.Swarm.in(resources).defaultAddrPool(),
+                overlays().values().stream()
+                        .flatMap(network -> network.subnet().stream())
+                        .toList());
     }
 
     /**
@@ -105,23 +114,25 @@ if (defaultIngress) {
         return engine(host).dataRoot().orElse("");
     }
 
-EngineSpec engine(Address host) {
-return EngineSpec.of(spec(host.engine()));
-}
+    EngineSpec engine(Address host) {
+        return EngineSpec.of(spec(host.engine()));
+    }
 
-TopologyFacts.SwarmNode node(Address host) {
-return TopologyFacts.SwarmNode.of(spec(host.node()));
-}
+    TopologyFacts.SwarmNode node(Address host) {
+        return TopologyFacts.SwarmNode.of(spec(host.node()));
+    }
 
-private SortedMap<Address, TopologyFacts.Network> overlays() {
-TreeMap<Address, TopologyFacts.Network> overlays = new TreeMap<>();
-resources.keySet().stream().filter(address -> address.is(Kinds.NETWORK)).forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(network))));
-overlays.values().removeIf(network -> !network.isOverlay());
-return overlays;
-}
+    private SortedMap<Address, TopologyFacts.Network> overlays() {
+        TreeMap<Address, TopologyFacts.Network> overlays = new TreeMap<>();
+        resources.keySet().stream()
+                .filter(address -> address.is(Kinds.NETWORK))
+                .forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(network))));
+        overlays.values().removeIf(network -> !network.isOverlay());
+        return overlays;
+    }
 
-/** A resource that the topology does not declare sets nothing. */
-private Entries spec(Address address) {
-return Optional.ofNullable(resources.get(address)).map(Resource::spec).orElse(Entries.NONE);
-}
+    /** A resource that the topology does not declare sets nothing. */
+    private Entries spec(Address address) {
+        return Optional.ofNullable(resources.get(address)).map(Resource::spec).orElse(Entries.NONE);
+    }
 }

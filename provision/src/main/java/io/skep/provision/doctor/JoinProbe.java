@@ -1,13 +1,11 @@
 package io.skep.provision.doctor;
 
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -75,8 +73,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
         String defaultAddress =
                 joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
-        String address =
-                hasAdvertiseAddress ? node.advertiseAddr().orElse("") : defaultAddress;
+        String address = hasAdvertiseAddress ? node.advertiseAddr().orElse("") : defaultAddress;
         boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty()
                 || defaultEndpoint.localAddresses().contains(address);
         return isLocalAddress && IPV4.matcher(address).matches()

@@ -1,7 +1,6 @@
 package io.skep.provision.doctor;
 
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,8 @@ record PreflightChecks(
     /** Returns whether the host's engine uses an overlay storage driver, which is the default. */
     private boolean usesOverlayDriver(Address host) {
         return requirements
-                .engine(host).storageDriver()
+                .engine(host)
+                .storageDriver()
                 .filter(driver -> !driver.startsWith("overlay"))
                 .isEmpty();
     }

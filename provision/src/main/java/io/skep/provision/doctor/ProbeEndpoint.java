@@ -1,9 +1,8 @@
 package io.skep.provision.doctor;
 
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
@@ -48,7 +47,6 @@ public record ProbeEndpoint(
 
     /** Returns the private address from a host's outputs, falling back to its main address. */
     static String internalAddress(Entries outputs) {
-        return HostOutputs.of(outputs).internalAddress()
-                .orElse("");
+        return HostOutputs.of(outputs).internalAddress().orElse("");
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.provision.engine.spec.EngineSource;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -10,11 +9,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.Architecture;
 import io.skep.provision.bundle.Bundle;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
@@ -44,7 +43,9 @@ record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
                 .with(BundledEngine.BUNDLE_KEY, pinnedSpec.get(BundledEngine.BUNDLE_KEY))
                 .with(EngineSpec.PRELOAD, pinnedSpec.get(EngineSpec.PRELOAD));
         EngineSpec pinned = EngineSpec.of(pinnedSpec);
-if (BundledEngine.isExpanded(pinned) && observed instanceof Observed.Present(Entries values, Entries _) && isInstalled(pinned, EngineSpec.of(values))) {
+        if (BundledEngine.isExpanded(pinned)
+                && observed instanceof Observed.Present(Entries values, Entries _)
+                && isInstalled(pinned, EngineSpec.of(values))) {
             return new PinnedSpec(pinnedAttributes, List.of());
         }
         String subject = desired.address() + (desired.location().isEmpty() ? "" : " (" + desired.location() + ")");
@@ -61,7 +62,7 @@ if (BundledEngine.isExpanded(pinned) && observed instanceof Observed.Present(Ent
     }
 
     private static boolean isInstalled(EngineSpec pinned, EngineSpec observed) {
-return observed.bundle().equals(pinned.bundle()) && observed.preload().containsAll(pinned.preload());
+        return observed.bundle().equals(pinned.bundle()) && observed.preload().containsAll(pinned.preload());
     }
 
     private Optional<String> findProblem(Address host) throws InterruptedException {

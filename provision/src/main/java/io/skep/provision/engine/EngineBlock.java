@@ -12,8 +12,6 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.daemon.Hardening;
-import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.KnownBadVersion;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
@@ -8,6 +7,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -44,12 +44,17 @@ import java.util.stream.Stream;
  * @param requested the configured spec, or the spec in the state if the engine is being removed
  * @param managedAttributes the union of the spec in the state and the configured spec
  */
-record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec requested, EngineSpec stored, Entries managedAttributes) {
+record EngineRefresher(
+        ReadContext context, RefreshTarget target, EngineSpec requested, EngineSpec stored, Entries managedAttributes) {
     EngineRefresher(ReadContext context, RefreshTarget target) {
-        this(context, target, EngineSpec.of(target.desired().or(target::stored).orElse(Entries.NONE)), EngineSpec.of(target.stored().orElse(Entries.NONE)), EngineSpec.union(target.stored().orElse(Entries.NONE), target.desired().orElse(Entries.NONE)));
+        this(
+                context,
+                target,
+                EngineSpec.of(target.desired().or(target::stored).orElse(Entries.NONE)),
+                EngineSpec.of(target.stored().orElse(Entries.NONE)),
+                EngineSpec.union(
+                        target.stored().orElse(Entries.NONE), target.desired().orElse(Entries.NONE)));
     }
-
-
 
     Observed refresh() throws InterruptedException {
         Address address = target.address().host();
@@ -155,7 +160,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec req
 
     /** Returns the values that the host's files hold for the managed attributes. */
     private Entries observedSettings(EngineFiles files) {
-        
+
         return DaemonSettings.observe(files.daemonJson(), managedAttributes)
                 .overlaidWith(ServiceDropIn.parse(
                         files.environmentFile(),
@@ -180,12 +185,15 @@ record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec req
      */
     private Value observedVersion(EngineStatus status) {
         String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
-        
+
         Optional<String> matching = Stream.of(requested.version(), stored.version())
                 .flatMap(Optional::stream)
                 .filter(text -> EngineVersion.matches(text, version))
                 .findFirst();
-        return requested.version().<Value>map(_ -> Values.text(matching.orElse(version))).orElse(Value.NOTHING);
+        return requested
+                .version()
+                .<Value>map(_ -> Values.text(matching.orElse(version)))
+                .orElse(Value.NOTHING);
     }
 
     /**
@@ -194,7 +202,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec req
      */
     private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
             throws RemoteException, InterruptedException {
-        
+
         if (requested.preload().isEmpty()) {
             return Value.NOTHING;
         }
@@ -221,8 +229,7 @@ record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec req
         if (requested.source().isEmpty() || requested.comesFrom(EngineSource.NONE)) {
             return requestedValue(EngineSource.ATTRIBUTE);
         }
-        return Values.text(EngineSources.detectOrigin(
-                        host, HostFacts.of(host), requested)
+        return Values.text(EngineSources.detectOrigin(host, HostFacts.of(host), requested)
                 .map(EngineSource::keyword)
                 .orElse("elsewhere"));
     }
@@ -234,11 +241,13 @@ record EngineRefresher(ReadContext context, RefreshTarget target, EngineSpec req
     private Value observedSourceBlock(EngineSource source, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         Value requestedBlock = requestedValue(source.keyword());
-        
+
         if (!(requestedBlock instanceof Entries block) || !requested.comesFrom(source)) {
             return requestedBlock;
         }
-        return EngineSources.find(HostFacts.of(host), requested).orElse(null) instanceof EngineInstaller.FromFile installer && host.query(installer.checkUpToDate()).isSuccess()
+        return EngineSources.find(HostFacts.of(host), requested).orElse(null)
+                                instanceof EngineInstaller.FromFile installer
+                        && host.query(installer.checkUpToDate()).isSuccess()
                 ? block
                 : block.with(EngineSource.SHA256, Values.text("another"));
     }

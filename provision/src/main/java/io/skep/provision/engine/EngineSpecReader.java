@@ -1,10 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.provision.tls.SubjectAltNames;
-import io.skep.provision.engine.spec.ListenAddress;
-import java.util.Optional;
-import io.skep.provision.engine.spec.EngineVersion;
-import io.skep.provision.engine.spec.EngineSource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
@@ -13,12 +8,16 @@ import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.Hardening;
-import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.ListenAddress;
 import io.skep.provision.tls.ServerCertificate;
+import io.skep.provision.tls.SubjectAltNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -76,7 +75,7 @@ public final class EngineSpecReader {
                             problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
         }
         Entries values = read(body);
-EngineSpec spec = EngineSpec.of(values);
+        EngineSpec spec = EngineSpec.of(values);
         if (!(values.get(EngineSpec.HARDENING) instanceof Nothing)) {
             problems.add(Hardening.CANNOT_MERGE_ERROR);
         }
@@ -140,21 +139,22 @@ EngineSpec spec = EngineSpec.of(values);
     }
 
     private static List<String> validateSource(Entries values, EngineSpec spec) {
-List<String> problems = new ArrayList<>();
-spec.version()
+        List<String> problems = new ArrayList<>();
+        spec.version()
                 .filter(text -> !EngineVersion.isValidConstraint(text))
                 .ifPresent(text ->
                         problems.add("version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")"
                                 + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
         if (hasBlock(values, EngineSource.REPOSITORY)) {
-if (!spec.comesFrom(EngineSource.DOCKER)) {
+            if (!spec.comesFrom(EngineSource.DOCKER)) {
                 problems.add("the repository block applies only to Docker's packages. Set source = \"docker\"");
             }
             problems.addAll(validateRepository(spec.repository()));
         }
         for (EngineSource fileSource : List.of(EngineSource.ARCHIVE, EngineSource.SCRIPT)) {
             if (spec.comesFrom(fileSource)) {
-                problems.addAll(validateFile(fileSource.keyword(), fileSource == EngineSource.ARCHIVE ? spec.archive() : spec.script()));
+                problems.addAll(validateFile(
+                        fileSource.keyword(), fileSource == EngineSource.ARCHIVE ? spec.archive() : spec.script()));
             } else if (hasBlock(values, fileSource.keyword())) {
                 problems.add("the " + fileSource.keyword()
                         + " block does not match the engine's source. Set source = \"" + fileSource.keyword() + "\"");
@@ -164,8 +164,7 @@ if (!spec.comesFrom(EngineSource.DOCKER)) {
         if (spec.source().isEmpty() && !bundle.entries().isEmpty()) {
             problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine,"
                     + " or set another source to load only its images");
-        } else if ((spec.comesFrom(EngineSource.BUNDLE)
-                        || !bundle.entries().isEmpty())
+        } else if ((spec.comesFrom(EngineSource.BUNDLE) || !bundle.entries().isEmpty())
                 && bundle.get(EngineSource.FILE) instanceof Value.Nothing) {
             problems.add("bundle.file is required. Set it to the file that `skep bundle` created");
         }
@@ -189,8 +188,8 @@ if (!spec.comesFrom(EngineSource.DOCKER)) {
                 .ifPresent(text ->
                         problems.add("repository.fingerprint must be 40 hexadecimal digits, but is \"" + text + "\""));
         if (!repository.channel().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-problems.add("repository.channel \"" + repository.channel() + "\" is not a valid channel name");
-}
+            problems.add("repository.channel \"" + repository.channel() + "\" is not a valid channel name");
+        }
         return problems;
     }
 
@@ -219,7 +218,8 @@ problems.add("repository.channel \"" + repository.channel() + "\" is not a valid
         if (spec.tls().get().get(EngineSpec.LISTEN) instanceof Value.Nothing) {
             problems.add("tls.listen is required. Set listen = \"0.0.0.0:2376\", or use one of the host's addresses");
         }
-        spec.listener().listen()
+        spec.listener()
+                .listen()
                 .filter(listen -> ListenAddress.parse(listen).isEmpty())
                 .ifPresent(listen -> problems.add("tls.listen \"" + listen
                         + "\" is not valid. Use an IP address of the host with an optional port, such as"

@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
@@ -11,7 +10,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineOutputs;
-import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.step.ChangeEngineUser;
@@ -199,15 +197,17 @@ public final class EngineSteps {
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
-        EngineOutputs outputs = EngineOutputs.of(context.observed(address) instanceof Observed.Present(Entries _, Entries observed) ? observed : Entries.NONE);
+        EngineOutputs outputs = EngineOutputs.of(
+                context.observed(address) instanceof Observed.Present(Entries _, Entries observed)
+                        ? observed
+                        : Entries.NONE);
         Optional<String> interruptedVersion = context.isPending(address)
                 ? outputs.previousVersion().filter(text -> !text.isEmpty())
                 : Optional.empty();
         Optional<String> runningVersion =
-                EngineSpec.of(update.before()).running()
-                        ? outputs.version()
-                        : Optional.empty();
-        return EngineSpec.of(update.after()).version()
+                EngineSpec.of(update.before()).running() ? outputs.version() : Optional.empty();
+        return EngineSpec.of(update.after())
+                .version()
                 .flatMap(desired -> interruptedVersion
                         .or(() -> runningVersion)
                         .filter(candidate -> !EngineVersion.matches(desired, candidate)))

@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.provision.archive.ArchiveSpec;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
@@ -26,9 +25,9 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.archive.ArchiveSpec;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.engine.daemon.EngineOutputs;
-import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.FirewallBackend;
@@ -132,8 +131,9 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
                     .withHint(
                             "Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
-        
-        if (FirewallBackend.isRefusedInSwarm(key -> option(spec.options(), key), spec.version().orElse(""))) {
+
+        if (FirewallBackend.isRefusedInSwarm(
+                key -> option(spec.options(), key), spec.version().orElse(""))) {
             diagnostics.add(Diagnostic.error(
                             "The nftables firewall backend is incompatible with swarm mode",
                             engine.address().host() + " is a swarm node, so its engine cannot use that backend.",

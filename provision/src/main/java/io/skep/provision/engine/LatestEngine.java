@@ -1,13 +1,12 @@
 package io.skep.provision.engine;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 

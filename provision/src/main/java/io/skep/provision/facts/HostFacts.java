@@ -6,6 +6,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 
 /**
@@ -39,17 +40,33 @@ public record HostFacts(
         int cpus,
         boolean ipVs,
         boolean cloudInit) {
+    private static final String SCRIPT = """
+            [ -r /etc/os-release ] && . /etc/os-release
+            echo "system=${ID:-}"
+            echo "version=${VERSION_ID:-}"
+            echo "codename=${VERSION_CODENAME:-}"
+            echo "architecture=$(uname -m)"
+            echo "kernel=$(uname -r)"
+            init=$(cat /proc/1/comm)
+            if [ -d /run/systemd/system ]; then init=systemd; elif [ -d /run/openrc ]; then init=openrc
+            elif [ "$init" = init ]; then init=sysvinit; fi
+            echo "init=$init"
+            if grep -qv '^0::' /proc/1/cgroup; then echo cgroups=1; else echo cgroups=2; fi
+            for tool in apt-get dnf yum zypper apk pacman; do
+              if command -v "$tool" > /dev/null; then echo "packages=$tool"; break; fi
+            done
+            echo "memory=$(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
+            echo "cpus=$(nproc)"
+            if [ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs 2> /dev/null ||
+              grep -qs '/ip_vs[.]ko' "/lib/modules/$(uname -r)/modules.dep"; then echo ip_vs=yes; fi
+            if command -v cloud-init > /dev/null; then echo cloud_init=yes; fi
+            """;
 
     /** The command that collects the facts. */
-    public static final Command COMMAND = FactsReader.COMMAND;
+    public static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT);
 
     /** Caches facts by connection. A run has one connection for each host, and a replaced host gets a new one. */
     private static final Map<ReadOnlyConnection, HostFacts> CACHE = Collections.synchronizedMap(new WeakHashMap<>());
-
-    /** Parses the output of {@link #COMMAND}. */
-    public static HostFacts parse(String output) {
-        return FactsReader.parse(output);
-    }
 
     /** Returns a host's facts. They are read on first use and cached for the connection, which lasts for one run. */
     public static HostFacts of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
@@ -67,14 +84,14 @@ public record HostFacts(
     }
 
     private static HostFacts read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        CommandResult output = host.query(FactsReader.COMMAND);
+        CommandResult output = host.query(COMMAND);
         if (!output.isSuccess()) {
             throw new RemoteException(
                     "cannot detect the host's operating system: "
                             + output.stderr().strip(),
                     false);
         }
-        return FactsReader.parse(output.stdout());
+        return parse(output.stdout());
     }
 
     /** Returns the operating system and version for messages, such as {@code debian 12}. */
@@ -98,5 +115,35 @@ public record HostFacts(
         if (!snapshot.equals(host)) {
             CACHE.put(host, of(snapshot));
         }
+    }
+
+    /** Parses the output of {@link #COMMAND}. */
+    public static HostFacts parse(String output) {
+        Map<String, String> facts = new TreeMap<>();
+        output.lines().forEach(line -> {
+            int separatorIndex = line.indexOf('=');
+            if (separatorIndex > 0) {
+                facts.put(
+                        line.substring(0, separatorIndex),
+                        line.substring(separatorIndex + 1).strip());
+            }
+        });
+        return new HostFacts(
+                facts.getOrDefault("system", ""),
+                facts.getOrDefault("version", ""),
+                facts.getOrDefault("codename", ""),
+                facts.getOrDefault("architecture", ""),
+                facts.getOrDefault("init", ""),
+                (int) parseNumber(facts.getOrDefault("cgroups", "")),
+                facts.getOrDefault("packages", ""),
+                facts.getOrDefault("kernel", ""),
+                parseNumber(facts.getOrDefault("memory", "")) * 1024,
+                (int) parseNumber(facts.getOrDefault("cpus", "")),
+                facts.containsKey("ip_vs"),
+                facts.containsKey("cloud_init"));
+    }
+
+    private static long parseNumber(String text) {
+        return text.matches("\\d{1,15}") ? Long.parseLong(text) : 0;
     }
 }

@@ -1,16 +1,17 @@
 package io.skep.provision.facts;
 
-import io.skep.plans.text.value.Value;
-import io.skep.plans.resource.Kinds;
-import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.schema.SpecReader.Default;
-import io.skep.plans.schema.SpecReader.Named;
-import java.util.Map;
-import java.util.List;
-import java.util.Optional;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** The fields that this module reads from the resources of other modules. */
 public final class TopologyFacts {
     private TopologyFacts() {}

@@ -1,10 +1,10 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.core.model.PlanCheck;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -18,7 +18,8 @@ public final class ClosedPortWarning implements PlanCheck {
     public List<Diagnostic> check(PlanContext context) {
         List<FirewallSpec> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
                 .flatMap(firewall -> context.spec(firewall).stream())
-                .map(FirewallSpec::of).filter(spec -> !spec.swarmPorts().isEmpty())
+                .map(FirewallSpec::of)
+                .filter(spec -> !spec.swarmPorts().isEmpty())
                 .toList();
         if (firewalls.isEmpty()) {
             return List.of();

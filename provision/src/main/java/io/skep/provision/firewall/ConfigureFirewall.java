@@ -46,8 +46,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
             installNftables(context, host, facts);
         }
         FirewallScripts.requireSuccess(host.run(FirewallScripts.INSTALL), target(), "cannot install the firewall");
-        Members.write(
-                host, target(), resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
+        Members.write(host, target(), resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
         CommandResult trial = host.run(FirewallScripts.withFile(FirewallScripts.TRY, Ruleset.render(resolved, status)));
         FirewallScripts.requireSuccess(
                 trial,

@@ -1,6 +1,5 @@
 package io.skep.provision.firewall;
 
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
@@ -15,6 +14,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +112,8 @@ public final class FirewallBlock implements NestedBlockType {
                 spec = spec.with(SWARM_PORTS, swarmPorts(node.spec(), dataPathPort));
             }
             Value tlsPort = Optional.ofNullable(resources.get(address.engine()))
-                    .flatMap(engine -> EngineSpec.of(engine.spec()).listenAddress()).<Value>map(listen -> Values.number(listen.port()))
+                    .flatMap(engine -> EngineSpec.of(engine.spec()).listenAddress())
+                    .<Value>map(listen -> Values.number(listen.port()))
                     .orElse(Value.NOTHING);
             resources.put(address, firewall.withSpec(spec.with(TLS_PORT, tlsPort)));
         }
@@ -126,9 +127,9 @@ public final class FirewallBlock implements NestedBlockType {
         List<String> problems = new ArrayList<>();
         checkSources(spec, SSH_FROM, problems);
         for (Value item : Values.itemsOf(spec, ALLOW)) {
-if (!(Values.revealed(item) instanceof Entries allow)) {
-continue;
-}
+            if (!(Values.revealed(item) instanceof Entries allow)) {
+                continue;
+            }
             checkSources(allow, FROM, problems);
             check(
                     allow,
@@ -178,7 +179,8 @@ continue;
 
     /** Workers open the manager port too, so that a promotion needs no change to the firewall. */
     private static Value swarmPorts(Entries node, int dataPathPort) {
-        String managerPort = TopologyFacts.SwarmNode.of(node).listenAddr()
+        String managerPort = TopologyFacts.SwarmNode.of(node)
+                .listenAddr()
                 .map(WITH_PORT::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))

@@ -1,7 +1,5 @@
 package io.skep.provision.firewall;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,9 +26,7 @@ record FirewallPort(String protocol, int first, int last) {
 
     /** Returns the valid ports in a list. */
     static List<FirewallPort> listOf(List<String> texts) {
-        return texts.stream()
-                .flatMap(text -> parse(text).stream())
-                .toList();
+        return texts.stream().flatMap(text -> parse(text).stream()).toList();
     }
 
     boolean contains(FirewallPort other) {

@@ -1,11 +1,12 @@
 package io.skep.provision.firewall;
 
-import io.skep.plans.text.value.Value;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * The spec of a firewall. Its outputs hold only {@code member}.
  *
@@ -22,7 +23,10 @@ record FirewallSpec(
     // The block's schema does not list the attributes that skep derives.
     private static final SpecReader<FirewallSpec> READER = SpecReader.of(FirewallSpec.class);
 
-    record Allow(List<String> ports, List<String> from, @Named(FirewallBlock.FROM) Value rawFrom) {}
+    record Allow(
+            List<String> ports,
+            List<String> from,
+            @Named(FirewallBlock.FROM) Value rawFrom) {}
 
     static FirewallSpec of(Entries values) {
         return READER.read(values);

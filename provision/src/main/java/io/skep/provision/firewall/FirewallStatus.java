@@ -1,15 +1,14 @@
 package io.skep.provision.firewall;
 
-import io.skep.provision.facts.TopologyFacts;
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedSet;

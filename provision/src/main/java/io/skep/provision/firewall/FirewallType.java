@@ -72,11 +72,12 @@ public final class FirewallType extends OnHostType {
     private static Observed observe(ReadContext context, RefreshTarget target, FirewallStatus status) {
         Entries stored = target.spec();
         Optional<Entries> applied = Stream.concat(Stream.of(stored), target.desired().stream())
-                .filter(spec -> status.hasFile("rules", FirewallScripts.file(Ruleset.render(FirewallSpec.of(spec), status))))
+                .filter(spec ->
+                        status.hasFile("rules", FirewallScripts.file(Ruleset.render(FirewallSpec.of(spec), status))))
                 .findFirst();
         Entries values = applied.orElse(stored);
         boolean member = FirewallSpec.of(values).member();
-SortedSet<String> members = member ? Members.recorded(context, Set.of()) : new TreeSet<>();
+        SortedSet<String> members = member ? Members.recorded(context, Set.of()) : new TreeSet<>();
         Value summary;
         if (!status.has("loaded")) {
             summary = Values.text("not loaded");

@@ -95,7 +95,8 @@ public final class MemberType implements ResourceType, Diffing, Rehearsable {
                             context.connectReadOnly(host),
                             host,
                             target.desired().get())
-                    .equals(new TreeSet<>(Members.Outputs.of(target.outputs()).addresses().orElse(List.of())));
+                    .equals(new TreeSet<>(
+                            Members.Outputs.of(target.outputs()).addresses().orElse(List.of())));
         } catch (RemoteException | UserError reportedByEngine) {
             // Every member has an engine, whose refresh reports the unreachable host.
             return false;

@@ -1,9 +1,5 @@
 package io.skep.provision.firewall;
 
-import io.skep.provision.facts.TopologyFacts;
-import io.skep.plans.resource.HostOutputs;
-import io.skep.plans.schema.SpecReader;
-import java.util.Optional;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.hcl.net.Cidr;
@@ -12,15 +8,17 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -41,15 +39,15 @@ final class Members {
     private static final Pattern DOCKER_BRIDGE = Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}");
 
     /** The outputs of a member. The addresses are empty until it is admitted. */
-record Outputs(Optional<List<String>> addresses) {
-private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
+    record Outputs(Optional<List<String>> addresses) {
+        private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
 
-static Outputs of(Entries outputs) {
-return READER.read(outputs);
-}
-}
+        static Outputs of(Entries outputs) {
+            return READER.read(outputs);
+        }
+    }
 
-private Members() {}
+    private Members() {}
 
     /**
      * Returns the addresses from which a member's packets may arrive: those of its interfaces, since its routes choose
@@ -69,8 +67,8 @@ private Members() {}
                 .forEach(line -> candidates.add(line.group(2)));
         HostOutputs.of(context.outputs(host)).privateAddress().ifPresent(candidates::add);
         TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(spec);
-node.advertiseAddr().ifPresent(candidates::add);
-node.dataPathAddr().ifPresent(candidates::add);
+        node.advertiseAddr().ifPresent(candidates::add);
+        node.dataPathAddr().ifPresent(candidates::add);
         return literals(candidates);
     }
 
@@ -93,7 +91,8 @@ node.dataPathAddr().ifPresent(candidates::add);
         List<String> addresses = new ArrayList<>(recorded(context, excluded));
         context.outputs(Kinds.NODE).forEach((node, outputs) -> {
             Address member = node.as(MemberType.KIND);
-            if (!excluded.contains(member) && Outputs.of(context.outputs(member)).addresses().isEmpty()) {
+            if (!excluded.contains(member)
+                    && Outputs.of(context.outputs(member)).addresses().isEmpty()) {
                 TopologyFacts.SwarmNode.of(outputs).address().ifPresent(addresses::add);
                 HostOutputs.of(context.outputs(node.host())).privateAddress().ifPresent(addresses::add);
             }

@@ -2,8 +2,6 @@ package io.skep.provision.firewall;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

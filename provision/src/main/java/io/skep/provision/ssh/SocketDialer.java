@@ -9,12 +9,17 @@ import io.skep.provision.ssh.transport.SessionSlot;
 import io.skep.provision.ssh.transport.SshLink;
 import io.skep.provision.ssh.transport.SshSessions;
 import io.skep.provision.ssh.transport.UnixSocketChannel;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
@@ -140,5 +145,121 @@ final class SocketDialer {
                 LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", e);
             }
         });
+    }
+
+    /**
+     * The standard output of a remote command that proxies a socket. If the output ends before its first byte, a read
+     * throws with the command's error message instead of returning end of stream.
+     */
+    private static final class CommandInput extends ChannelInput {
+
+        private static final Duration STDERR_DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+        private final String host;
+        private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        private final PreambleFilter stderr;
+        private final StreamPump stderrPump;
+        private boolean noOutputYet = true;
+
+        CommandInput(String host, Session.Command command) {
+            super(new PreambleFilter(command.getInputStream()));
+            this.stderr = new PreambleFilter(command.getErrorStream());
+            this.host = host;
+            this.stderrPump = StreamPump.start(stderr, err);
+        }
+
+        @Override
+        public int read() throws IOException {
+            return checkRead(super.read());
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return checkRead(super.read(bytes, offset, length));
+        }
+
+        private int checkRead(int result) throws IOException {
+            if (result >= 0) {
+                noOutputYet = false;
+            } else if (noOutputYet) {
+                throwIfErrorPrinted();
+            }
+            return result;
+        }
+
+        private void throwIfErrorPrinted() throws IOException {
+            boolean complete = false;
+            try {
+                complete = stderrPump.await(STDERR_DRAIN_TIMEOUT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            String reason = stderr.hasStarted() || !complete
+                    ? err.toString(StandardCharsets.UTF_8).strip()
+                    : stderr.preamble();
+            if (!reason.isEmpty()) {
+                throw new IOException("cannot open the engine's socket on " + host + ": " + reason);
+            }
+        }
+    }
+
+    /** Keeps the socket streams that callers have released, because opening one costs a round trip or a process. Thread-safe. */
+    private static final class IdleStreams {
+
+        private static final int MAX_IDLE = 16;
+
+        /** An open stream to a socket. {@code closer} must not wait for the host. */
+        record Tunnel(String socketPath, InputStream in, OutputStream out, BooleanSupplier isOpen, Runnable closer) {}
+
+        private final Deque<Tunnel> idle = new ArrayDeque<>();
+
+        /** Returns the most recently released stream to a socket that is still open. */
+        synchronized Optional<RemoteStream> take(String socketPath) {
+            for (Tunnel tunnel : List.copyOf(idle)) {
+                if (!tunnel.isOpen().getAsBoolean()) {
+                    idle.remove(tunnel);
+                    tunnel.closer().run();
+                } else if (tunnel.socketPath().equals(socketPath)) {
+                    idle.remove(tunnel);
+                    return Optional.of(new BorrowedStream(this, tunnel, true));
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** Returns a stream for a new tunnel, which comes here when it is released. */
+        RemoteStream lend(Tunnel tunnel) {
+            return new BorrowedStream(this, tunnel, false);
+        }
+
+        private synchronized void put(Tunnel tunnel) {
+            idle.addFirst(tunnel);
+            if (idle.size() > MAX_IDLE) {
+                idle.removeLast().closer().run();
+            }
+        }
+
+        private record BorrowedStream(IdleStreams owner, Tunnel tunnel, boolean isReused) implements RemoteStream {
+
+            @Override
+            public InputStream in() {
+                return tunnel.in();
+            }
+
+            @Override
+            public OutputStream out() {
+                return tunnel.out();
+            }
+
+            @Override
+            public void release() {
+                owner.put(tunnel);
+            }
+
+            @Override
+            public void close() {
+                tunnel.closer().run();
+            }
+        }
     }
 }

@@ -1,26 +1,27 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.schema.SpecReader;
-import io.skep.plans.schema.SpecReader.Default;
-import io.skep.plans.schema.SpecReader.Named;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The spec of the CA resource, and the attribute names that it shares with client and engine specs. */
-record AuthoritySpec(KeyType keyType, @Default("87600h") Duration valid, Duration overlap, Optional<CustomCa> ca, String rotation, Optional<String> servers) {
+record AuthoritySpec(
+        KeyType keyType,
+        @Default("87600h") Duration valid,
+        Duration overlap,
+        Optional<CustomCa> ca,
+        String rotation,
+        Optional<String> servers) {
 
     static final String KEY_TYPE = "key_type";
     static final String VALID = "valid";
@@ -35,7 +36,6 @@ record AuthoritySpec(KeyType keyType, @Default("87600h") Duration valid, Duratio
 
     /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
     static final String CAN_SIGN = "signs";
-
 
     static final Schema SCHEMA = Schema.of(
                     optional(KEY_TYPE, new Type.OneOf(KeyType.CONFIG_NAMES), "The type of the key."),
@@ -59,7 +59,10 @@ record AuthoritySpec(KeyType keyType, @Default("87600h") Duration valid, Duratio
     private static final SpecReader<AuthoritySpec> READER = SpecReader.of(AuthoritySpec.class, SCHEMA);
 
     /** A CA that the user supplies, in PEM. {@code rawKey} is still marked sensitive. */
-    record CustomCa(Optional<String> certificate, String key, @Named(KEY) Value rawKey) {}
+    record CustomCa(
+            Optional<String> certificate,
+            String key,
+            @Named(KEY) Value rawKey) {}
 
     static AuthoritySpec of(Entries spec) {
         return READER.read(spec);

@@ -1,9 +1,5 @@
 package io.skep.provision.tls;
 
-import java.util.TreeMap;
-import java.time.Instant;
-import io.skep.plans.text.value.Value.Nothing;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -15,12 +11,16 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The {@code tls} resource type: the topology's certificate authority (CA). Its private keys are on the machine that
@@ -135,10 +135,11 @@ public final class AuthorityType implements ResourceType, Rehearsable {
         Entries values() {
             Entries configured = target.desired().or(target::stored).orElse(Entries.NONE);
             AuthoritySpec spec = AuthoritySpec.of(configured);
-    TreeMap<String, Value> values = new TreeMap<>();
+            TreeMap<String, Value> values = new TreeMap<>();
             values.put(
                     AuthoritySpec.KEY_TYPE,
-                    Values.text(KeyType.configNameOf(authority.root().certificate().getPublicKey())));
+                    Values.text(
+                            KeyType.configNameOf(authority.root().certificate().getPublicKey())));
             if (!authority.rotation().isEmpty()) {
                 values.put(AuthoritySpec.ROTATION, Values.text(authority.rotation()));
             }
@@ -149,8 +150,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
                     values.put(name, configured.get(name));
                 }
             }
-            spec.ca()
-                    .ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
+            spec.ca().ifPresent(customCa -> values.put(AuthoritySpec.CA, observedCustomCa(customCa)));
             values.put(AuthoritySpec.CERTIFICATE, Values.text(certificateStatus(spec)));
             values.put(AuthoritySpec.CAN_SIGN, Values.bool(authority.root().canSign()));
             return new Entries(values);
@@ -164,9 +164,8 @@ public final class AuthorityType implements ResourceType, Rehearsable {
             Optional<String> validityProblem = spec.ca().isPresent()
                     ? Optional.empty()
                     : Validity.renewalReason(authority.root().certificate(), now);
-            return validityProblem.orElseGet(() -> authority.hasOverlapEnded(spec.overlap(), now)
-                    ? OVERLAP_ENDED.text()
-                    : CertificateCheck.VALID);
+            return validityProblem.orElseGet(() ->
+                    authority.hasOverlapEnded(spec.overlap(), now) ? OVERLAP_ENDED.text() : CertificateCheck.VALID);
         }
 
         /**
@@ -174,14 +173,15 @@ public final class AuthorityType implements ResourceType, Rehearsable {
          * configured key is reported, so that a different encoding of the same key is not a difference.
          */
         private Entries observedCustomCa(AuthoritySpec.CustomCa configured) {
-            String configuredPem =
-                    configured.certificate().orElse("");
+            String configuredPem = configured.certificate().orElse("");
             boolean matches = authority.root().matchesPem(configuredPem);
             TreeMap<String, Value> customCa = new TreeMap<>();
             customCa.put(
                     AuthoritySpec.CERTIFICATE,
                     Values.text(
-                            matches ? configuredPem : Pem.encode(authority.root().certificate())));
+                            matches
+                                    ? configuredPem
+                                    : Pem.encode(authority.root().certificate())));
             if (matches && authority.root().canSign()) {
                 customCa.put(AuthoritySpec.KEY, configured.rawKey());
             }

@@ -1,12 +1,12 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.schema.SpecReader;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -40,7 +40,6 @@ public record CertificateAuthority(
             "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine"
                     + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
 
-
     /** The address of the topology's only CA. */
     public static final Address ADDRESS = Address.of("tls", "authority");
 
@@ -52,15 +51,15 @@ public record CertificateAuthority(
     static final String AFTER = "after";
 
     /** The outputs of the CA. A client's have only the certificate. */
-record Outputs(Optional<String> certificate, Optional<String> bundle, String since, String rotated, String after) {
-private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
+    record Outputs(Optional<String> certificate, Optional<String> bundle, String since, String rotated, String after) {
+        private static final SpecReader<Outputs> READER = SpecReader.of(Outputs.class);
 
-static Outputs of(Entries outputs) {
-return READER.read(outputs);
-}
-}
+        static Outputs of(Entries outputs) {
+            return READER.read(outputs);
+        }
+    }
 
-public CertificateAuthority {
+    public CertificateAuthority {
         previous = List.copyOf(previous);
     }
 
@@ -84,18 +83,19 @@ public CertificateAuthority {
     }
 
     private static Optional<CertificateAuthority> fromOutputs(Entries values) {
-Outputs outputs = Outputs.of(values);
+        Outputs outputs = Outputs.of(values);
         try {
             Optional<String> text = outputs.certificate();
             if (text.isEmpty()) {
                 return Optional.empty();
             }
             X509Certificate current = Pem.parseCertificates(text.get()).getFirst();
-            List<CaCertificate> previousCertificates =
-                    Pem.parseCertificates(outputs.bundle().orElse("")).stream()
-                            .filter(ca -> !ca.equals(current))
-                            .map(ca -> new CaCertificate(ca, Optional.empty()))
-                            .toList();
+            List<CaCertificate> previousCertificates = Pem.parseCertificates(
+                            outputs.bundle().orElse(""))
+                    .stream()
+                    .filter(ca -> !ca.equals(current))
+                    .map(ca -> new CaCertificate(ca, Optional.empty()))
+                    .toList();
             return Optional.of(new CertificateAuthority(
                     new CaCertificate(current, Optional.empty()),
                     previousCertificates,

@@ -1,12 +1,11 @@
 package io.skep.provision.tls;
 
-import io.skep.provision.tls.CertificateAuthority.Outputs;
-import java.util.function.Function;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.CertificateAuthority.Outputs;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A client's TLS files on the machine that runs skep, named as the {@code docker} CLI expects them in {@code
@@ -44,7 +43,8 @@ public record ClientFiles(Path directory) {
                 || differs(state, CertificateAuthority.ADDRESS, Outputs::bundle, caBundle());
     }
 
-    private static boolean differs(State state, Address address, Function<Outputs, Optional<String>> output, String local) {
+    private static boolean differs(
+            State state, Address address, Function<Outputs, Optional<String>> output, String local) {
         return state.resource(address)
                 .flatMap(resourceState -> output.apply(Outputs.of(resourceState.outputs())))
                 .filter(pem -> !pem.strip().equals(local.strip()))

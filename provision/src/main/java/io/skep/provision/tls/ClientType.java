@@ -18,14 +18,11 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The {@code client} resource type: a client certificate that grants access to the engines. */
@@ -79,15 +76,13 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
                     ? new Observed.Present(observedValues(target, "of another authority"), target.outputs())
                     : new Observed.Absent();
         }
-        Optional<String> stored = CertificateAuthority.Outputs.of(target.outputs()).certificate();
-boolean issuedElsewhere = !authority.get().root().canSign()
-                && stored.isPresent();
+        Optional<String> stored =
+                CertificateAuthority.Outputs.of(target.outputs()).certificate();
+        boolean issuedElsewhere = !authority.get().root().canSign() && stored.isPresent();
         if (!files.isComplete() && !issuedElsewhere) {
             return new Observed.Absent();
         }
-        String pem = files.isComplete()
-                ? files.certificate()
-                : stored.orElse("");
+        String pem = files.isComplete() ? files.certificate() : stored.orElse("");
         CertificateCheck check = new CertificateCheck(
                 List.of(authority.get().root().certificate()),
                 CertificateSpec.of(target.spec()).keyType().configName(),
@@ -106,7 +101,11 @@ boolean issuedElsewhere = !authority.get().root().canSign()
      */
     private static Entries observedValues(RefreshTarget target, String status) {
         Entries configured = target.desired().orElse(target.spec());
-        return Entries.NONE.with(AuthoritySpec.VALID, configured.get(AuthoritySpec.VALID)).with(AuthoritySpec.KEY_TYPE, configured.get(AuthoritySpec.KEY_TYPE)).with(AuthoritySpec.ROTATION, target.spec().get(AuthoritySpec.ROTATION)).with(AuthoritySpec.CERTIFICATE, Values.text(status));
+        return Entries.NONE
+                .with(AuthoritySpec.VALID, configured.get(AuthoritySpec.VALID))
+                .with(AuthoritySpec.KEY_TYPE, configured.get(AuthoritySpec.KEY_TYPE))
+                .with(AuthoritySpec.ROTATION, target.spec().get(AuthoritySpec.ROTATION))
+                .with(AuthoritySpec.CERTIFICATE, Values.text(status));
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
@@ -52,12 +51,14 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         return new CertificateAuthority(createRoot(context, desired), List.of(), context.now(), desired.rotation(), "");
     }
 
-    private static CertificateAuthority update(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
+    private static CertificateAuthority update(
+            ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
         Duration overlap = desired.overlap();
         if (isRotationDue(context, existing, desired)) {
             context.progress("rotating the certificate authority"
                     + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
-            return existing.rotateTo(createRoot(context, desired), !overlap.isZero(), context.now(), desired.rotation());
+            return existing.rotateTo(
+                    createRoot(context, desired), !overlap.isZero(), context.now(), desired.rotation());
         }
         CertificateAuthority current =
                 desired.ca().isPresent() && !existing.root().canSign()
@@ -72,11 +73,9 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
     }
 
     private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
-        
+
         if (desired.ca().isPresent()) {
-            return !existing.root()
-                    .matchesPem(desired.ca().get().certificate()
-                            .orElse(""));
+            return !existing.root().matchesPem(desired.ca().get().certificate().orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
         return !desired.rotation().equals(existing.rotation())
@@ -86,24 +85,18 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
     }
 
     private static CaCertificate createRoot(ApplyContext context, AuthoritySpec desired) {
-        
+
         return desired.ca().isPresent()
                 ? loadCustomCa(desired.ca().get())
                 : new CertificateIssuer(new SecureRandom(), context.now())
-                        .createCa(
-                                context.ownership().topology(),
-                                desired.keyType(), desired.valid());
+                        .createCa(context.ownership().topology(), desired.keyType(), desired.valid());
     }
 
     private static CaCertificate loadCustomCa(AuthoritySpec.CustomCa customCa) {
         try {
-            PrivateKey key = Pem.parsePrivateKey(
-                    customCa.key());
+            PrivateKey key = Pem.parsePrivateKey(customCa.key());
             CaCertificate root = new CaCertificate(
-                    Pem.parseCertificates(customCa.certificate()
-                                    .orElse(""))
-                            .getFirst(),
-                    Optional.of(key));
+                    Pem.parseCertificates(customCa.certificate().orElse("")).getFirst(), Optional.of(key));
             if (!CaCertificate.keyMatches(key, root.certificate())) {
                 throw new UserError(
                         "tls: \"ca.key\" does not match \"ca.certificate\". Use the private key that belongs to the certificate");

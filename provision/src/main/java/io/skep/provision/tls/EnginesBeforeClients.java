@@ -1,6 +1,5 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -8,6 +7,7 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.List;
 
 /**
@@ -15,7 +15,6 @@ import java.util.List;
  * client keeps uninterrupted access as long as the previous CA is trusted too.
  */
 public final class EnginesBeforeClients implements OrderRule {
-
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {

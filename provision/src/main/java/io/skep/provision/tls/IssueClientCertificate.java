@@ -23,7 +23,6 @@ import java.util.TreeSet;
 record IssueClientCertificate(
         Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
 
-
     @Override
     public Address target() {
         return address;
@@ -58,7 +57,7 @@ record IssueClientCertificate(
     private IssuedCertificate issue(ApplyContext context, ClientFiles files, KeyType type, Duration validity) {
         CaCertificate signer = CertificateAuthority.requireSigningRoot(context);
         CertificateIssuer issuer = new CertificateIssuer(new SecureRandom(), context.now());
-        
+
         Optional<X509Certificate> existing = replaceKey ? Optional.empty() : findReusable(files, type);
         return existing.isPresent()
                 ? issuer.issueClient(signer, address.name(), existing.get().getPublicKey(), validity)

@@ -11,7 +11,6 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** The key types that skep issues certificates for. The first is the default. */
 public enum KeyType {

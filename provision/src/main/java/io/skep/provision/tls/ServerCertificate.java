@@ -4,11 +4,9 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,6 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     /** The status of a valid certificate whose engine trusts a different set of CAs. */
     static final String CA_BUNDLE_DIFFERS = "trusts other clients";
 
-
     /**
      * Returns the certificate's status: {@link #VALID} or a description of its problem.
      *
@@ -36,7 +33,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      */
     public String status(CertificateAuthority authority, String certificate, Instant now) {
         CertificateSpec spec = CertificateSpec.of(tls);
-String status = new CertificateCheck(authority.trusted(), spec.keyType().configName(), names, spec.peer())
+        String status = new CertificateCheck(authority.trusted(), spec.keyType().configName(), names, spec.peer())
                 .status(certificate, now);
         // Plans store the status, which lists the missing names.
         return status.startsWith("without ") && OpaqueValues.containsSecret(tls) ? "without a configured name" : status;
@@ -76,5 +73,4 @@ String status = new CertificateCheck(authority.trusted(), spec.keyType().configN
             return Optional.empty();
         }
     }
-
 }

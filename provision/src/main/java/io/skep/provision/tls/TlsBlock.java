@@ -1,7 +1,5 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.schema.SpecReader;
-import io.skep.plans.schema.SpecReader.Named;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.core.config.BlockType;
@@ -10,6 +8,8 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The unlabeled {@code tls { ... }} block, which declares the topology's CA and its client certificates. */
@@ -74,13 +73,21 @@ public final class TlsBlock implements BlockType {
 
     private static final SpecReader<Body> READER = SpecReader.of(Body.class, SCHEMA);
 
-/** The block's body. A {@link Value} goes into a spec as it is, so that it stays sensitive or unknown. */
-private record Body(KeyType keyType, Value valid, Value overlap, Value ca, Value clients, @Named(CLIENTS) List<String> clientNames, Optional<String> clientsValid, Rotate rotate) {}
+    /** The block's body. A {@link Value} goes into a spec as it is, so that it stays sensitive or unknown. */
+    private record Body(
+            KeyType keyType,
+            Value valid,
+            Value overlap,
+            Value ca,
+            Value clients,
+            @Named(CLIENTS) List<String> clientNames,
+            Optional<String> clientsValid,
+            Rotate rotate) {}
 
-private record Rotate(Optional<String> ca, Optional<String> servers, Optional<String> clients) {}
+    private record Rotate(Optional<String> ca, Optional<String> servers, Optional<String> clients) {}
 
-@Override
-public String name() {
+    @Override
+    public String name() {
         return "tls";
     }
 
@@ -130,11 +137,14 @@ public String name() {
         TreeSet<Address> clientDependencies = new TreeSet<>(dependencies);
         clientDependencies.add(CertificateAuthority.ADDRESS);
         Body block = READER.read(body);
-List<String> clients = block.clients() instanceof Nothing ? List.of(DEFAULT_CLIENT) : block.clientNames();
-Entries spec = Entries.NONE.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName())).with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID)).with(AuthoritySpec.VALID, text(block.clientsValid())).with(AuthoritySpec.ROTATION, text(block.rotate().clients()));
+        List<String> clients = block.clients() instanceof Nothing ? List.of(DEFAULT_CLIENT) : block.clientNames();
+        Entries spec = Entries.NONE
+                .with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName()))
+                .with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID))
+                .with(AuthoritySpec.VALID, text(block.clientsValid()))
+                .with(AuthoritySpec.ROTATION, text(block.rotate().clients()));
         for (String client : clients) {
-            resources.add(
-                    new Resource(Address.of(ClientType.KIND, client), spec, clientDependencies, location));
+            resources.add(new Resource(Address.of(ClientType.KIND, client), spec, clientDependencies, location));
         }
         return resources;
     }
@@ -149,17 +159,24 @@ Entries spec = Entries.NONE.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyTy
     }
 
     /** Builds the CA's spec from the block's body. */
-static Entries authoritySpec(Entries body) {
-Body block = READER.read(body);
-Entries spec = Entries.NONE.with(AuthoritySpec.OVERLAP, block.overlap()).with(AuthoritySpec.SERVERS, text(block.rotate().servers())).with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
-return block.ca() instanceof Entries ? spec.with(AuthoritySpec.CA, block.ca()) : spec.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName())).with(AuthoritySpec.ROTATION, text(block.rotate().ca())).with(AuthoritySpec.VALID, block.valid());
-}
+    static Entries authoritySpec(Entries body) {
+        Body block = READER.read(body);
+        Entries spec = Entries.NONE
+                .with(AuthoritySpec.OVERLAP, block.overlap())
+                .with(AuthoritySpec.SERVERS, text(block.rotate().servers()))
+                .with(AuthoritySpec.CERTIFICATE, Values.text(CertificateCheck.VALID));
+        return block.ca() instanceof Entries
+                ? spec.with(AuthoritySpec.CA, block.ca())
+                : spec.with(AuthoritySpec.KEY_TYPE, Values.text(block.keyType().configName()))
+                        .with(AuthoritySpec.ROTATION, text(block.rotate().ca()))
+                        .with(AuthoritySpec.VALID, block.valid());
+    }
 
-private static Value text(Optional<String> text) {
-return text.<Value>map(Values::text).orElse(Value.NOTHING);
-}
+    private static Value text(Optional<String> text) {
+        return text.<Value>map(Values::text).orElse(Value.NOTHING);
+    }
 
-private static void validateCustomCa(EvaluatedBlock block) {
+    private static void validateCustomCa(EvaluatedBlock block) {
         if (!(block.body().get(AuthoritySpec.CA) instanceof Entries ca)) {
             return;
         }
@@ -180,7 +197,9 @@ private static void validateCustomCa(EvaluatedBlock block) {
                             "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.",
                             block.sourceRanges().getOrDefault("rotate.ca", block.range()));
         }
-        AuthoritySpec.of(block.body()).ca().flatMap(AuthoritySpec.CustomCa::certificate)
+        AuthoritySpec.of(block.body())
+                .ca()
+                .flatMap(AuthoritySpec.CustomCa::certificate)
                 .flatMap(TlsBlock::findCertificateProblem)
                 .ifPresent(problem -> block.diagnostics()
                         .error(

@@ -1,7 +1,5 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.schema.SpecReader;
-import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -10,7 +8,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,12 +19,12 @@ import java.util.stream.Collectors;
 public final class TlsRestartWarning implements OrderRule {
 
     private static final String LIVE_RESTORE = "live-restore";
-private static final SpecReader<Engine> ENGINE = SpecReader.of(Engine.class);
+    private static final SpecReader<Engine> ENGINE = SpecReader.of(Engine.class);
 
-/** The engine's own record cannot be used here, because its package depends on this one. */
-private record Engine(Options options) {}
+    /** The engine's own record cannot be used here, because its package depends on this one. */
+    private record Engine(Options options) {}
 
-private record Options(@Named(LIVE_RESTORE) boolean liveRestore) {}
+    private record Options(@Named(LIVE_RESTORE) boolean liveRestore) {}
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {

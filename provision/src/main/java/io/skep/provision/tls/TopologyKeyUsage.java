@@ -1,12 +1,11 @@
 package io.skep.provision.tls;
 
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.nio.file.Path;
 
 /**

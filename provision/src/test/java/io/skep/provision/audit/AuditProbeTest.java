@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +52,9 @@ class AuditProbeTest {
         assertThat(facts.permissions("root"))
                 .hasValueSatisfying(
                         permissions -> assertThat(permissions.owner()).isEqualTo("root:root"));
-        assertThat(facts.containers()).extracting(ContainerInspection::displayName).containsExactly("one", "two");
+        assertThat(facts.containers())
+                .extracting(ContainerInspection::displayName)
+                .containsExactly("one", "two");
         assertThat(facts.networks()).extracting(AuditFacts.Overlay::name).containsExactly("ingress");
         assertThat(facts.auditRules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
         assertThat(facts.dockerGroupMembers()).containsExactly("ann", "bob");

@@ -206,8 +206,10 @@ class CisBenchmarkTest {
                         .apply(AuditFixtures.facts(fiveContainers))
                         .reason())
                 .isEqualTo("privileged: web.1, web.2, web.3 and 2 more");
-        assertThat(ContainerInspection.of(Entries.of(
-                        Map.of("name", Values.text("/web.abcdefghijklmnopqrstuvwxy.abcdefghijklmnopqrstuvwxy")))).displayName()).isEqualTo("web");
+        assertThat(ContainerInspection.of(Entries.of(Map.of(
+                                "name", Values.text("/web.abcdefghijklmnopqrstuvwxy.abcdefghijklmnopqrstuvwxy"))))
+                        .displayName())
+                .isEqualTo("web");
     }
 
     private static ControlStatus status(String number, String lines) {

@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.provision.doctor.HostInspection.EngineDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -48,7 +48,7 @@ class HostFactsTest {
                         true));
         assertThat(facts.displayName()).isEqualTo("debian 12");
         assertThat(host.changes()).isEmpty();
-        assertThat(FactsReader.COMMAND.mutates()).isFalse();
+        assertThat(HostFacts.COMMAND.mutates()).isFalse();
     }
 
     @Test
@@ -90,7 +90,7 @@ class HostFactsTest {
 
     @Test
     void leaves_unreported_facts_empty() {
-        HostFacts facts = FactsReader.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
+        HostFacts facts = HostFacts.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
 
         assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", 1, "", "", 0, 0, false, false));
         assertThat(facts.displayName()).isEqualTo("an unknown system");
@@ -99,7 +99,7 @@ class HostFactsTest {
 
     @Test
     void the_command_reads_the_source_of_each_fact() {
-        assertThat(FactsReader.COMMAND.line())
+        assertThat(HostFacts.COMMAND.line())
                 .startsWith("sh -c '")
                 .contains(
                         ". /etc/os-release",

@@ -10,6 +10,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.DetachedRun.RecordingLineOutputStream;
 import io.skep.provision.ssh.auth.SafeAlgorithms;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;

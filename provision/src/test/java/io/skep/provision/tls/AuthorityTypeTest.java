@@ -1,6 +1,5 @@
 package io.skep.provision.tls;
 
-import io.skep.provision.tls.AuthorityType.ObservedAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.fake.FakeHostContext;
+import io.skep.provision.tls.AuthorityType.ObservedAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -1,23 +1,32 @@
 package io.skep.provision.engine.cache;
 
+import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.bundle.BundlePart;
-import io.skep.provision.engine.cache.PendingDownloads.PackageFile;
+import io.skep.provision.bundle.FileDigest;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Gives a host its engine packages from the {@link PackageCache}, if it reaches skep faster than its mirror. The first
@@ -179,4 +188,107 @@ public final class PackageDelivery {
             throw new IOException(e.getMessage(), e);
         }
     }
+
+    /**
+     * A directory of packages, each named after its SHA-256. A host asks only for checksums from its own signed index, so
+     * no host can make another install anything else. Several processes may share the directory.
+     */
+    private record PackageCache(Path directory, Instant now) {
+
+        private static final Duration RETENTION = Duration.ofDays(30);
+
+        /** Returns a package's file, or empty if it is missing or damaged. */
+        Optional<Path> find(PackageFile file) throws IOException {
+            Path path = directory.resolve(file.sha256());
+            if (!Files.isRegularFile(path) || !isIntact(path, file)) {
+                return Optional.empty();
+            }
+            Files.setLastModifiedTime(path, FileTime.from(now));
+            return Optional.of(path);
+        }
+
+        /** Adds a package atomically. Fails if the content is not what the index describes. */
+        void store(PackageFile file, byte[] content) throws IOException {
+            Path partial = Files.createTempFile(Files.createDirectories(directory), "partial-", "");
+            try {
+                Files.write(partial, content);
+                if (!isIntact(partial, file)) {
+                    throw new IOException(file.name() + " does not have the checksum that the package index lists");
+                }
+                Files.setLastModifiedTime(partial, FileTime.from(now));
+                AtomicFile.moveIntoPlace(partial, directory.resolve(file.sha256()));
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        }
+
+        /** Deletes the packages that no host has needed for a month. */
+        void removeUnused() throws IOException {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                for (Path file : files) {
+                    if (isUnused(file)) {
+                        Files.deleteIfExists(file);
+                    }
+                }
+            }
+        }
+
+        private boolean isUnused(Path file) throws IOException {
+            try {
+                return Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(RETENTION));
+            } catch (NoSuchFileException _) {
+                // Another download has just renamed or deleted it.
+                return false;
+            }
+        }
+
+        private static boolean isIntact(Path path, PackageFile file) throws IOException {
+            return FileDigest.of(path).equals(new FileDigest(file.size(), file.sha256()));
+        }
+    }
+
+    /**
+     * The packages that a host still has to download, as {@link
+     * io.skep.provision.engine.installer.EngineInstaller#listDownloads} reports them.
+     *
+     * @param directory where the package manager looks for downloaded packages, with a trailing slash
+     * @param files the packages, largest first
+     * @param mirrorRate the bytes per second at which the host received a sample from its mirror; at least 1
+     */
+    private record PendingDownloads(String directory, List<PackageFile> files, long mirrorRate) {
+
+        private static final Pattern DIRECTORY = Pattern.compile("(?m)^directory (/\\S*/)$");
+        private static final Pattern PACKAGE =
+                Pattern.compile("(?m)^package (\\w[\\w.+~%-]*) (\\d{1,9}) ([0-9a-f]{64})$");
+        private static final Pattern MIRROR = Pattern.compile("(?m)^mirror (\\d{1,10}) (\\d{1,9})$");
+
+
+        /** Returns empty if there is nothing to download. */
+        static Optional<PendingDownloads> parse(String output) {
+            Matcher directory = DIRECTORY.matcher(output);
+            Matcher mirror = MIRROR.matcher(output);
+            List<PackageFile> files = PACKAGE.matcher(output)
+                    .results()
+                    .map(line -> new PackageFile(line.group(1), Long.parseLong(line.group(2)), line.group(3)))
+                    .sorted(Comparator.comparingLong(PackageFile::size).reversed())
+                    .toList();
+            if (files.isEmpty() || !directory.find() || !mirror.find()) {
+                return Optional.empty();
+            }
+            long rate = Long.parseLong(mirror.group(1)) * 1000 / Math.max(1, Long.parseLong(mirror.group(2)));
+            return Optional.of(new PendingDownloads(directory.group(1), files, Math.max(1, rate)));
+        }
+
+        /** Returns how long the mirror would take to deliver this many bytes. */
+        Duration mirrorTime(long bytes) {
+            return Duration.ofMillis(bytes * 1000 / mirrorRate);
+        }
+
+        long totalSize() {
+            return files.stream().mapToLong(PackageFile::size).sum();
+        }
+    }
+
+        /** A package, with the size and checksum that the host's signed package index gives for it. */
+        private record PackageFile(String name, long size, String sha256) {}
 }

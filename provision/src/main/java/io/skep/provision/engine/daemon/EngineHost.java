@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -9,9 +8,9 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
@@ -76,11 +75,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
             EngineFiles current, Entries spec, Entries removedSettings, boolean renewCertificate)
             throws RemoteException, InterruptedException {
         EngineSpec desired = EngineSpec.of(spec);
-Optional<EngineTls> tls = EngineTls.of(desired, connection);
-boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) instanceof Entries;
-        ObjectNode daemon = managesTls
-                ? DockerMachineDropIn.preserveStorage(current.tls().machineDropIn(), current.daemonJson())
-                : current.daemonJson();
+        Optional<EngineTls> tls = EngineTls.of(desired, connection);
+        boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) instanceof Entries;
+        ObjectNode daemon = managesTls ? current.tls().preserveStorage(current.daemonJson()) : current.daemonJson();
         return new EngineFiles(
                 DaemonSettings.merge(daemon, spec, removedSettings),
                 EnvironmentFile.of(connection).render(desired),
@@ -102,7 +99,8 @@ boolean managesTls = tls.isPresent() || removedSettings.get(EngineSpec.TLS) inst
             throws RemoteException, InterruptedException {
         ServiceControl service = service();
         if (spec.isRootless() && spec.dataRoot().isPresent()) {
-            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(spec.dataRoot().get())));
+            EngineFiles.requireSuccess(connection.run(
+                    RootlessService.createDataRootCommand(spec.dataRoot().get())));
         }
         Instant start = context.now();
         CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());

@@ -2,17 +2,20 @@ package io.skep.provision.engine.daemon;
 
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
-import java.util.Optional;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.tls.ServerCertificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The outputs of an engine that skep itself reads, and the functions that build all of them. */
-public record EngineOutputs(Optional<String> version, @Named(EngineOutputs.ROLLBACK_REASON) Optional<String> rollbackReason, @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion) {
+public record EngineOutputs(
+        Optional<String> version,
+        @Named(EngineOutputs.ROLLBACK_REASON) Optional<String> rollbackReason,
+        @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion) {
 
     public static final List<String> NAMES =
             List.of("version", "api_version", "architecture", "os", "kernel", "ip_vs", "docker_socket");
@@ -50,7 +53,7 @@ public record EngineOutputs(Optional<String> version, @Named(EngineOutputs.ROLLB
         String currentVersion =
                 status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
         EngineOutputs stored = of(storedOutputs);
-return stored.version()
+        return stored.version()
                 .filter(storedVersion -> !storedVersion.equals(currentVersion))
                 .map(storedVersion -> outputs.with(PREVIOUS_VERSION, Values.text(storedVersion)))
                 .orElseGet(() -> stored.previousVersion().isPresent()
@@ -60,9 +63,7 @@ return stored.version()
 
     /** Returns the outputs with the rollback reason of an earlier run cleared, if there is one. */
     public static Entries clearRollbackReason(Entries outputs, Entries priorOutputs) {
-        return of(priorOutputs).rollbackReason().isPresent()
-                ? outputs.with(ROLLBACK_REASON, Values.text(""))
-                : outputs;
+        return of(priorOutputs).rollbackReason().isPresent() ? outputs.with(ROLLBACK_REASON, Values.text("")) : outputs;
     }
 
     /** Returns the outputs. Those that only a running engine reports are absent if the engine does not respond. */
@@ -81,6 +82,6 @@ return stored.version()
     }
 
     public static EngineOutputs of(Entries outputs) {
- return READER.read(outputs);
-}
+        return READER.read(outputs);
+    }
 }

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -8,6 +7,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
@@ -43,7 +43,10 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
             return Optional.empty();
         }
         return Optional.of(new EngineTls(
-                spec.tls().get(), listen.get(), spec.listener().sans(), HostNetwork.read(host, listen.get().port())));
+                spec.tls().get(),
+                listen.get(),
+                spec.listener().sans(),
+                HostNetwork.read(host, listen.get().port())));
     }
 
     /**
@@ -53,7 +56,7 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
     SortedSet<String> subjectAltNames(HostOutputs host, String hostName) {
         List<String> names = new ArrayList<>(List.of(hostName, "localhost", "127.0.0.1"));
         host.address().ifPresent(names::add);
-host.privateAddress().ifPresent(names::add);
+        host.privateAddress().ifPresent(names::add);
         if (!listen.isWildcard()) {
             names.add(listen.address());
         }
@@ -84,7 +87,9 @@ host.privateAddress().ifPresent(names::add);
                 observed.put(attribute, tls.get(attribute));
             }
         }
-        Value rotation = target.stored().flatMap(spec -> EngineSpec.of(spec).tls()).map(stored -> stored.get(EngineSpec.ROTATION))
+        Value rotation = target.stored()
+                .flatMap(spec -> EngineSpec.of(spec).tls())
+                .map(stored -> stored.get(EngineSpec.ROTATION))
                 .orElse(Value.NOTHING);
         if (!(rotation instanceof Nothing)) {
             observed.put(EngineSpec.ROTATION, rotation);

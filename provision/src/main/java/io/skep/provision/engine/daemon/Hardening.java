@@ -1,9 +1,9 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,7 +12,6 @@ import java.util.TreeMap;
  * settings that work in a swarm and have no prerequisites. docs/guides/audit.md explains which are omitted and why.
  */
 public final class Hardening {
-
 
     /** The hardened settings, keyed by their names in daemon.json. */
     public static final Entries SETTINGS = Entries.of(Map.of(
@@ -29,7 +28,6 @@ public final class Hardening {
             "hardening and options must be known before apply. List the keys of options individually;"
                     + " only the value of a key may be an output or a secret";
 
-
     private Hardening() {}
 
     /**
@@ -41,12 +39,14 @@ public final class Hardening {
         Value configuredOptions = spec.get(EngineSpec.OPTIONS);
         boolean mergeable = configuredOptions instanceof Value.Nothing || configuredOptions instanceof Entries;
         EngineSpec engine = EngineSpec.of(spec);
-if (engine.hardening().isEmpty() || !mergeable) {
+        if (engine.hardening().isEmpty() || !mergeable) {
             return spec;
         }
-        
+
         return spec.with(EngineSpec.HARDENING, Value.NOTHING)
-                .with(EngineSpec.OPTIONS, compatibleSettings(engine.knownOptions()).overlaidWith(engine.options()));
+                .with(
+                        EngineSpec.OPTIONS,
+                        compatibleSettings(engine.knownOptions()).overlaidWith(engine.options()));
     }
 
     /**
@@ -55,7 +55,7 @@ if (engine.hardening().isEmpty() || !mergeable) {
      * proxy.
      */
     private static Entries compatibleSettings(EngineSpec.KnownOptions options) {
-boolean managesFirewall = options.iptables() && options.ip6tables();
+        boolean managesFirewall = options.iptables() && options.ip6tables();
         return managesFirewall ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
     }
 

@@ -2,12 +2,6 @@ package io.skep.provision.engine.daemon;
 
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.spec.EngineSpec;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,5 +45,4 @@ public final class Rootless {
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.DELETE_BACKUP));
         EngineFiles.requireSuccess(host.connection().run(RootlessService.DISABLE));
     }
-
 }

@@ -1,13 +1,12 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,13 +49,13 @@ public final class ServiceDropIn {
     /** Returns the environment variables of a fully resolved spec, including the proxy variables. */
     static SortedMap<String, String> variables(EngineSpec spec) {
         TreeMap<String, String> variables = new TreeMap<>(spec.variables());
-EngineSpec.Proxy proxy = spec.proxy();
-proxy.http().ifPresent(url -> variables.put("HTTP_PROXY", url));
-proxy.https().ifPresent(url -> variables.put("HTTPS_PROXY", url));
-if (!proxy.noProxy().isEmpty()) {
-variables.put("NO_PROXY", String.join(",", proxy.noProxy()));
-}
-return variables;
+        EngineSpec.Proxy proxy = spec.proxy();
+        proxy.http().ifPresent(url -> variables.put("HTTP_PROXY", url));
+        proxy.https().ifPresent(url -> variables.put("HTTPS_PROXY", url));
+        if (!proxy.noProxy().isEmpty()) {
+            variables.put("NO_PROXY", String.join(",", proxy.noProxy()));
+        }
+        return variables;
     }
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */

@@ -1,7 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.ListenAddress;
 import java.util.Optional;
 

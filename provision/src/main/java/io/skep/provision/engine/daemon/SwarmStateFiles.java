@@ -1,17 +1,14 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.facts.TopologyFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -51,8 +48,9 @@ public final class SwarmStateFiles {
 
     /** A manager keeps its Raft log, which may be the only one. Any other node starts outside the swarm and rejoins. */
     private static String repair(EngineHost host, String directory, List<String> damaged) {
-        TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(host.context().outputs(host.engine().node()));
-if (!node.isManager() || node.address().isEmpty()) {
+        TopologyFacts.SwarmNode node =
+                TopologyFacts.SwarmNode.of(host.context().outputs(host.engine().node()));
+        if (!node.isManager() || node.address().isEmpty()) {
             return Command.quoteAll(List.of("mv", directory, directory + "-before-")) + "$(date +%s)";
         }
         String address = node.address().get();

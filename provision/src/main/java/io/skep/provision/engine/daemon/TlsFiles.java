@@ -7,6 +7,8 @@ import io.skep.plans.remote.RemoteException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The files that hold an engine's TLS identity and listen address. Certificates use the same paths as in Docker
@@ -86,5 +88,24 @@ public record TlsFiles(
     @Override
     public String toString() {
         return "TLS files with socket drop-in: " + socketDropIn;
+    }
+
+    /**
+     * Returns a copy of {@code daemon.json} with the data root and storage driver from Docker Machine's drop-in, so that
+     * the engine still finds its data once skep has removed that file. Docker Machine sets them only as flags there.
+     */
+    public ObjectNode preserveStorage(ObjectNode daemon) {
+        ObjectNode result = daemon.deepCopy();
+        machineFlag("--data-root|--graph|--?g").ifPresent(root -> result.put("data-root", root));
+        machineFlag("--storage-driver").ifPresent(driver -> result.put("storage-driver", driver));
+        return result;
+    }
+
+    private Optional<String> machineFlag(String names) {
+        return Pattern.compile("\\s(?:" + names + ")[= ]([^\\s-]\\S*)")
+                .matcher(machineDropIn)
+                .results()
+                .map(flag -> flag.group(1))
+                .reduce((_, last) -> last);
     }
 }

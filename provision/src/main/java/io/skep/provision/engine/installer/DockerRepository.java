@@ -1,9 +1,6 @@
 package io.skep.provision.engine.installer;
 
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.spec.EngineSource;
 import java.util.Locale;
 
 /**
@@ -27,8 +24,11 @@ public record DockerRepository(String channel, String mirror, String fingerprint
 
     /** Reads the repository from a spec whose values are all known. */
     public static DockerRepository of(EngineSpec spec) {
-EngineSpec.Repository configured = spec.repository();
-return new DockerRepository(configured.channel(), configured.url().orElse(""), configured.fingerprint().orElse(""));
+        EngineSpec.Repository configured = spec.repository();
+        return new DockerRepository(
+                configured.channel(),
+                configured.url().orElse(""),
+                configured.fingerprint().orElse(""));
     }
 
     /** Returns the repository URL, given the operating system's directory name on Docker's server. */

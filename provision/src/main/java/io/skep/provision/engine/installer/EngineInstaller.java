@@ -26,8 +26,8 @@ public interface EngineInstaller {
      * prints nothing if the packages could also come from somewhere else.
      */
     default Command checkDns() {
-return Command.readOnly("true");
-}
+        return Command.readOnly("true");
+    }
 
     /**
      * Returns a long-running command that waits for other package operations to finish and updates the package indexes.
@@ -71,8 +71,8 @@ return Command.readOnly("true");
 
     /** Returns a command that releases the version hold. The packages stay installed. */
     default Command releaseHold() {
-return Command.mutating("true");
-}
+        return Command.mutating("true");
+    }
 
     /**
      * Installs from a file that is pinned by its checksum. The file cannot change, so a failed installation is not

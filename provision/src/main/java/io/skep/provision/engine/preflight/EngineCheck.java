@@ -1,20 +1,18 @@
 package io.skep.provision.engine.preflight;
 
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.core.apply.PreflightContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.DaemonValidation;
 import io.skep.provision.engine.daemon.DockerGroup;
-import io.skep.provision.engine.daemon.DockerMachineDropIn;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineSnapshot;
@@ -107,7 +105,7 @@ record EngineCheck(
         List<EngineProblem> problems = new ArrayList<>();
         try {
             Entries known = resolveKnown(spec);
-EngineSpec desired = EngineSpec.of(known);
+            EngineSpec desired = EngineSpec.of(known);
             if (hostToQuery == HostToQuery.TARGET_HOST) {
                 check(EngineHost.of(context, engine), known, desired, problems);
             } else {
@@ -138,13 +136,11 @@ EngineSpec desired = EngineSpec.of(known);
         EngineFiles before = snapshot.files();
         Optional<ConfigureEngine> configure =
                 steps.stream().flatMap(step -> asConfigureStep(step).stream()).findFirst();
-        EngineFiles after =
-                configure.isPresent() ? desiredFiles(host, status, before, known, configure.get()) : before;
+        EngineFiles after = configure.isPresent() ? desiredFiles(host, status, before, known, configure.get()) : before;
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
-            String version =
-                    installs ? desired.version().orElse("") : status.binaryVersion();
+            String version = installs ? desired.version().orElse("") : status.binaryVersion();
             change.swarmProblem(version).ifPresent(problems::add);
         }
         if (!status.installed()) {
@@ -192,7 +188,7 @@ EngineSpec desired = EngineSpec.of(known);
             EngineHost host, EngineStatus status, EngineFiles before, Entries known, ConfigureEngine step)
             throws RemoteException, InterruptedException {
         EngineSpec desired = EngineSpec.of(known);
-Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
+        Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         if (tls.isPresent()) {
             tls.get().check(host.name(), host.facts(), status.installed());
         }
@@ -200,10 +196,9 @@ Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
         TlsFiles current = before.tls();
         return new EngineFiles(
                 DaemonSettings.merge(
-                        managesTls
-                                ? DockerMachineDropIn.preserveStorage(current.machineDropIn(), before.daemonJson())
-                                : before.daemonJson(),
-                        known, step.removedSettings()),
+                        managesTls ? current.preserveStorage(before.daemonJson()) : before.daemonJson(),
+                        known,
+                        step.removedSettings()),
                 EnvironmentFile.of(host.connection()).render(desired),
                 managesTls
                         ? new TlsFiles(
@@ -309,7 +304,8 @@ Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
     private static void checkVersionAvailable(EngineHost host, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        Optional<EngineInstaller> installer = EngineSources.find(facts, desired).filter(found -> !(found instanceof EngineInstaller.FromFile));
+        Optional<EngineInstaller> installer =
+                EngineSources.find(facts, desired).filter(found -> !(found instanceof EngineInstaller.FromFile));
         Optional<String> version = desired.version();
         // The host's image may already include this version.
         if (installer.isPresent()
@@ -328,7 +324,9 @@ Optional<EngineTls> tls = EngineTls.of(desired, host.connection());
     private Entries resolveKnown(Entries desired) {
         Entries known = context.resolveDeferred(desired);
         return context.resolve(withoutUnknown(
-                known.get(EngineSpec.OPTIONS) instanceof Entries options ? known.with(EngineSpec.OPTIONS, withoutUnknown(options)) : known));
+                known.get(EngineSpec.OPTIONS) instanceof Entries options
+                        ? known.with(EngineSpec.OPTIONS, withoutUnknown(options))
+                        : known));
     }
 
     private Entries withoutUnknown(Entries entries) {

@@ -1,19 +1,18 @@
 package io.skep.provision.engine.rules;
 
-import io.skep.provision.facts.TopologyFacts;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.resource.Kinds;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Warns if nodes on Google Cloud would get overlay networks with the default MTU. Preflight checks cannot measure a
@@ -23,22 +22,26 @@ public final class CloudMtuWarning implements PlanCheck {
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Address> nodes = context.desiredAddresses(Kinds.NODE).stream()
-                .filter(node -> TopologyFacts.Host.of(spec(context, node.host())).driver().equals("google"))
+                .filter(node -> TopologyFacts.Host.of(spec(context, node.host()))
+                        .driver()
+                        .equals("google"))
                 .toList();
         if (nodes.isEmpty()) {
             return List.of();
         }
         Map<Address, TopologyFacts.Network> overlays = new LinkedHashMap<>();
-context.desiredAddresses(Kinds.NETWORK).forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(context, network))));
-overlays.values().removeIf(network -> !network.isOverlay());
+        context.desiredAddresses(Kinds.NETWORK)
+                .forEach(network -> overlays.put(network, TopologyFacts.Network.of(spec(context, network))));
+        overlays.values().removeIf(network -> !network.isOverlay());
         boolean joining = nodes.stream().anyMatch(node -> context.change(node) instanceof Change.Create);
         List<String> names = new ArrayList<>();
         overlays.forEach((address, network) -> {
-if ((joining || context.change(address) instanceof Change.Create) && network.rawMtu() instanceof Value.Nothing) {
-names.add(address.toString());
-}
-});
-if (joining && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress)) {
+            if ((joining || context.change(address) instanceof Change.Create)
+                    && network.rawMtu() instanceof Value.Nothing) {
+                names.add(address.toString());
+            }
+        });
+        if (joining && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress)) {
             names.add("the default ingress network");
         }
         return names.isEmpty()

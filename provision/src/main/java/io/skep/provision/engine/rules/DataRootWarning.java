@@ -7,13 +7,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Warns if images will not be stored under {@code data_root}. An engine first installed as 29 or later leaves them to
@@ -51,11 +48,17 @@ public final class DataRootWarning implements PlanCheck {
     /** The version of a distribution's package is unknown here, unless the spec sets it. */
     static boolean storesImagesElsewhere(Entries spec) {
         EngineSpec engine = EngineSpec.of(spec);
-if (spec.get("data_root") instanceof Value.Nothing || engine.isRootless() || engine.comesFrom(EngineSource.ARCHIVE)) {
-return false;
-}
-boolean classicDriver = engine.storageDriver().filter(driver -> !driver.equals("overlayfs")).isPresent();
-boolean recent = engine.version().map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?")).orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
-return engine.knownOptions().features().containerdSnapshotter().orElse(recent && !classicDriver);
+        if (spec.get("data_root") instanceof Value.Nothing
+                || engine.isRootless()
+                || engine.comesFrom(EngineSource.ARCHIVE)) {
+            return false;
+        }
+        boolean classicDriver = engine.storageDriver()
+                .filter(driver -> !driver.equals("overlayfs"))
+                .isPresent();
+        boolean recent = engine.version()
+                .map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?"))
+                .orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
+        return engine.knownOptions().features().containerdSnapshotter().orElse(recent && !classicDriver);
     }
 }

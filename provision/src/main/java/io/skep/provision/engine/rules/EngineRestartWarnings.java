@@ -8,7 +8,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineSteps;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.OverwrittenSettings;

@@ -1,16 +1,15 @@
 package io.skep.provision.engine.rules;
 
 import io.skep.plans.core.model.PlanCheck;
-import io.skep.plans.resource.Kinds;
-import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.facts.TopologyFacts;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.ServiceDropIn;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.facts.TopologyFacts;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,9 @@ public final class ManagerProxyWarning implements PlanCheck {
     public List<Diagnostic> check(PlanContext context) {
         Optional<Address> proxiedEngine = context.desiredAddresses(Kinds.NODE).stream()
                 .map(node -> node.engine())
-                .filter(engine -> EngineSpec.of(spec(context, engine)).proxy().rawNoProxy()
+                .filter(engine -> EngineSpec.of(spec(context, engine))
+                        .proxy()
+                        .rawNoProxy()
                         .equals(ServiceDropIn.DEFAULT_NO_PROXY))
                 .findFirst();
         if (proxiedEngine.isEmpty()) {
@@ -65,7 +66,8 @@ public final class ManagerProxyWarning implements PlanCheck {
      * the host exists.
      */
     private static Optional<String> advertiseAddress(PlanContext context, Address node) {
-        if (TopologyFacts.SwarmNode.of(spec(context, node)).rawAdvertiseAddr() instanceof Value.Text(String advertised)) {
+        if (TopologyFacts.SwarmNode.of(spec(context, node)).rawAdvertiseAddr()
+                instanceof Value.Text(String advertised)) {
             return Optional.of(advertised.replaceFirst("^([0-9.]+):\\d+$|^\\[(.*)]:\\d+$", "$1$2"));
         }
         return TopologyFacts.Host.of(spec(context, node.host())).settings().address()

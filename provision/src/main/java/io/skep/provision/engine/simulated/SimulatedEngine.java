@@ -2,21 +2,28 @@ package io.skep.provision.engine.simulated;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatusReader;
 import io.skep.provision.engine.daemon.HostNetwork;
 import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.daemon.RootlessService;
+import io.skep.provision.engine.daemon.ServiceControl;
 import io.skep.provision.engine.daemon.SocketDropIn;
 import io.skep.provision.engine.daemon.TlsFiles;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.facts.HostFacts;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -274,5 +281,97 @@ public final class SimulatedEngine {
                 .forEach(property ->
                         result.put(property.getKey(), property.getValue().asString("")));
         return result;
+    }
+
+    /**
+     * Simulates the docker group of a host. Every user name is treated as an existing user.
+     *
+     * @param files the host's files, by path; the group is stored in {@code /etc/group}
+     */
+    private record SimulatedGroup(SortedMap<String, String> files) {
+
+        private static final String GROUP_FILE = "/etc/group";
+        private static final String GROUP_PREFIX = "docker:x:999:";
+        private static final Pattern MEMBERSHIP_COMMAND = Pattern.compile("gpasswd -([ad]) (\\S+) docker");
+        private static final String USER_LOOKUP_PREFIX = "getent passwd ";
+
+        /** Executes a {@link DockerGroup} command, or returns empty for any other command. */
+        Optional<CommandResult> respond(Command command) {
+            String line = command.line();
+            String group = files.getOrDefault(GROUP_FILE, GROUP_PREFIX);
+            if (line.equals(DockerGroup.READ_MEMBERS.line())) {
+                return success(group + "\n");
+            } else if (line.startsWith(USER_LOOKUP_PREFIX)) {
+                return success(line.substring(USER_LOOKUP_PREFIX.length()) + ":x:1000:1000::/home:/bin/sh\n");
+            }
+            Matcher change = MEMBERSHIP_COMMAND.matcher(line);
+            if (!change.matches()) {
+                return Optional.empty();
+            }
+            TreeSet<String> members = new TreeSet<>();
+            for (String member : group.substring(GROUP_PREFIX.length()).split(",", -1)) {
+                if (!member.isEmpty() && !member.equals(change.group(2))) {
+                    members.add(member);
+                }
+            }
+            if (change.group(1).equals("a")) {
+                members.add(change.group(2));
+            }
+            files.put(GROUP_FILE, GROUP_PREFIX + String.join(",", members));
+            return success("");
+        }
+
+        private static Optional<CommandResult> success(String text) {
+            return Optional.of(new CommandResult(0, text, ""));
+        }
+    }
+
+    /**
+     * Simulates switching an engine between root and a rootless user. Every user exists and meets the prerequisites.
+     *
+     * @param files the host's files, by path; a marker file names the rootless user
+     * @param stopEngine stops the engine
+     */
+    private record SimulatedRootless(SortedMap<String, String> files, Runnable stopEngine) {
+
+        private static final Optional<CommandResult> SUCCESS = Optional.of(new CommandResult(0, "", ""));
+
+        /** Maps a rootless service command to its equivalent for a root engine. Returns any other command unchanged. */
+        static Command asRoot(Command command) {
+            ServiceControl rootless = RootlessService.CONTROL;
+            int index = List.of(rootless.restart(), rootless.reload(), rootless.stop(), rootless.journal())
+                    .indexOf(command);
+            return index < 0
+                    ? command
+                    : List.of(EngineService.RESTART, EngineService.RELOAD, EngineService.STOP, EngineService.JOURNAL)
+                            .get(index);
+        }
+
+        /** Executes one of the remaining {@link RootlessService} commands, or returns empty for any other command. */
+        Optional<CommandResult> respond(Command command) {
+            String line = command.line();
+            // Reject unrelated commands early, because building the commands to compare with is slow.
+            if (!line.contains("runuser") && !line.contains(Rootless.MARKER_FILE) && !line.startsWith("stat ")) {
+                return Optional.empty();
+            }
+            if (command.equals(RootlessService.DISABLE)) {
+                if (files.remove(Rootless.MARKER_FILE) != null) {
+                    stopEngine.run();
+                }
+                return SUCCESS;
+            }
+            String lastArgument = line.substring(line.lastIndexOf(' ') + 1);
+            if (command.equals(RootlessService.enableCommand(lastArgument))) {
+                files.put(Rootless.MARKER_FILE, lastArgument + "\n");
+                stopEngine.run();
+                return SUCCESS;
+            }
+            List<Command> noOps = List.of(
+                    RootlessService.FIND_MISSING_PROGRAMS,
+                    RootlessService.prerequisitesCommand(lastArgument),
+                    RootlessService.createDataRootCommand(lastArgument),
+                    ChangeEngineUser.ownerCommand(lastArgument));
+            return noOps.contains(command) ? SUCCESS : Optional.empty();
+        }
     }
 }

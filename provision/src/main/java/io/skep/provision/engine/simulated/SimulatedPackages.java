@@ -1,14 +1,12 @@
 package io.skep.provision.engine.simulated;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.debian.AptRepository;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +58,7 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
     private static SimulatedPackages create(HostFacts facts) {
         Map<String, CommandHandler> commands = new HashMap<>();
         for (EngineSource source : EngineSource.values()) {
-            
+
             EngineSources.find(facts, EngineSpec.NONE, source)
                     .ifPresent(installer -> registerCommands(commands, installer, source, facts));
         }
@@ -81,15 +79,17 @@ record SimulatedPackages(Map<String, CommandHandler> commands) {
             commands.put(noOp.line(), _ -> success(""));
         }
         if (installer instanceof EngineInstaller.WithRootlessExtras extras) {
-commands.put(extras.installRootlessExtras().line(), _ -> success(""));
-}
-if (installer instanceof EngineInstaller.WithSystemUpgrade upgrade) {
-commands.put(upgrade.upgradeSystem(facts).line(), _ -> success(""));
-}
-if (installer instanceof EngineInstaller.Removable removable) {
-commands.put(removable.uninstall().line(), _ -> new PackageResponse(new CommandResult(0, "", ""), Optional.of(new InstalledEngine("", ""))));
-}
-List<String> versions = installer.parseVersions(listing);
+            commands.put(extras.installRootlessExtras().line(), _ -> success(""));
+        }
+        if (installer instanceof EngineInstaller.WithSystemUpgrade upgrade) {
+            commands.put(upgrade.upgradeSystem(facts).line(), _ -> success(""));
+        }
+        if (installer instanceof EngineInstaller.Removable removable) {
+            commands.put(
+                    removable.uninstall().line(),
+                    _ -> new PackageResponse(new CommandResult(0, "", ""), Optional.of(new InstalledEngine("", ""))));
+        }
+        List<String> versions = installer.parseVersions(listing);
         versions.forEach(version ->
                 commands.put(installer.install(Optional.of(version), listing).line(), _ -> installed(version, source)));
         commands.put(installer.install(Optional.empty(), listing).line(), _ -> installed(versions.getFirst(), source));

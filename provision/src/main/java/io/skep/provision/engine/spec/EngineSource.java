@@ -4,12 +4,9 @@ import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Where an engine is installed from: the {@code source} attribute of an engine block. */
 public enum EngineSource {
@@ -66,5 +63,4 @@ public enum EngineSource {
     public static List<String> keywords() {
         return Arrays.stream(values()).map(EngineSource::keyword).toList();
     }
-
 }

@@ -1,19 +1,20 @@
 package io.skep.provision.engine.spec;
 
-import io.skep.plans.schema.SpecReader;
+import static io.skep.plans.schema.Attribute.optional;
+
 import io.skep.plans.schema.Schema;
-import io.skep.plans.schema.Type;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.SpecReader.Named;
-import java.util.SortedMap;
-import java.util.List;
-import static io.skep.plans.schema.Attribute.optional;
+import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -123,14 +124,8 @@ public record EngineSpec(
                     SANS,
                     UNORDERED_STRING_LIST,
                     "Subject alternative names, in addition to the host's own names and addresses."),
-            optional(
-                    KEY_TYPE,
-                    new Type.OneOf(List.of("ec", "rsa")),
-                    "The type of the engine's key. Default: \"ec\"."),
-            optional(
-                    VALID,
-                    new Type.Duration(),
-                    "The validity period of new server certificates. Default: \"8760h\"."),
+            optional(KEY_TYPE, new Type.OneOf(List.of("ec", "rsa")), "The type of the engine's key. Default: \"ec\"."),
+            optional(VALID, new Type.Duration(), "The validity period of new server certificates. Default: \"8760h\"."),
             optional(
                     PEER,
                     new Type.Bool(),
@@ -204,25 +199,38 @@ public record EngineSpec(
             .withBlock("proxy", false, false, PROXY)
             .withBlock(TLS, false, false, TLS_SCHEMA);
 
-    private static final SpecReader<EngineSpec> READER = SpecReader.of(
-            EngineSpec.class, SCHEMA.withAttributes(List.of(optional(RUNNING, new Type.Bool(), ""))));
+    private static final SpecReader<EngineSpec> READER =
+            SpecReader.of(EngineSpec.class, SCHEMA.withAttributes(List.of(optional(RUNNING, new Type.Bool(), ""))));
 
     /** The spec that sets nothing. */
     public static final EngineSpec NONE = of(Entries.NONE);
 
     // In these three, the first constant is the default.
-    public enum OnFailure { STOP, ROLLBACK }
+    public enum OnFailure {
+        STOP,
+        ROLLBACK
+    }
 
-    public enum OnDestroy { KEEP, UNINSTALL }
+    public enum OnDestroy {
+        KEEP,
+        UNINSTALL
+    }
 
-    public enum Reboot { NEEDED, ALWAYS, NEVER }
+    public enum Reboot {
+        NEEDED,
+        ALWAYS,
+        NEVER
+    }
 
     public record Repository(@Default("stable") String channel, Optional<String> url, Optional<String> fingerprint) {}
 
     public record SourceFile(Optional<String> file, Optional<String> url, String sha256) {}
 
     public record Proxy(
-            Optional<String> http, Optional<String> https, List<String> noProxy, @Named("no_proxy") Value rawNoProxy) {}
+            Optional<String> http,
+            Optional<String> https,
+            List<String> noProxy,
+            @Named("no_proxy") Value rawNoProxy) {}
 
     public record Listener(Optional<String> listen, List<String> sans) {}
 
@@ -266,13 +274,13 @@ public record EngineSpec(
 
     /** Returns whether a failed version change is rolled back to the previous version. */
     public boolean rollsBack() {
- return onFailure == OnFailure.ROLLBACK;
-}
+        return onFailure == OnFailure.ROLLBACK;
+    }
 
     /** Returns the TLS listen address of a fully resolved spec, if it has one. */
     public Optional<ListenAddress> listenAddress() {
-return listener.listen().flatMap(ListenAddress::parse);
-}
+        return listener.listen().flatMap(ListenAddress::parse);
+    }
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
     public static Entries removedSettings(Entries before, Entries after) {

@@ -4,7 +4,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -35,7 +34,8 @@ public record KnownBadVersion(String version, String date, String source, String
 
     /** Returns a warning if the version in an engine block is known to be bad. */
     public static Optional<Diagnostic> warning(Address block, Entries body, SourceRange range) {
-        return EngineSpec.of(body).version()
+        return EngineSpec.of(body)
+                .version()
                 .flatMap(KnownBadVersion::find)
                 .map(bad -> Diagnostic.warning(
                         "Engine version has a known issue",

@@ -62,7 +62,8 @@ public record AvailableVersions(
     /** Copies the packages from skep's cache to the host, if that is possible and faster than a download. */
     void deliverFromCache(EngineHost host, String id) throws RemoteException, InterruptedException {
         if (installer instanceof EngineInstaller.Cacheable cacheable) {
-            PackageDelivery.deliver(host, cacheable.listDownloads(matchingVersion(), listing), () -> tryDownload(host, id));
+            PackageDelivery.deliver(
+                    host, cacheable.listDownloads(matchingVersion(), listing), () -> tryDownload(host, id));
         }
     }
 

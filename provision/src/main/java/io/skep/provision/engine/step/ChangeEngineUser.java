@@ -1,6 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
@@ -10,7 +9,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -19,6 +17,7 @@ import io.skep.provision.engine.daemon.RootlessService;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +41,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
     @Override
     public String title() {
         EngineSpec engine = EngineSpec.of(spec);
-String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
+        String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
@@ -127,12 +126,14 @@ String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivilege
     private static void installRootlessTools(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        EngineSource source = status.installed() && desired.source().isEmpty() ? EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE) : desired.sourceOrDefault();
-if (!(EngineSources.find(facts, desired, source).orElse(null) instanceof EngineInstaller.WithRootlessExtras installer)) {
+        EngineSource source = status.installed() && desired.source().isEmpty()
+                ? EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE)
+                : desired.sourceOrDefault();
+        if (!(EngineSources.find(facts, desired, source).orElse(null)
+                instanceof EngineInstaller.WithRootlessExtras installer)) {
             return;
         }
-        CommandResult indexUpdate =
-                InstallEngine.runDetached(host, "lists", installer.prepare(facts, true));
+        CommandResult indexUpdate = InstallEngine.runDetached(host, "lists", installer.prepare(facts, true));
         CommandResult result = InstallEngine.runDetached(host, "rootless", installer.installRootlessExtras());
         if (!result.isSuccess()) {
             throw new RemoteException(

@@ -1,7 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.facts.TopologyFacts;
-import io.skep.provision.engine.spec.EngineSpec;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -18,7 +16,9 @@ import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.SwarmStateFiles;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.Optional;
 
 /**
@@ -55,7 +55,7 @@ public record ConfigureEngine(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         Entries resolved = context.resolve(spec);
-EngineSpec desired = EngineSpec.of(resolved);
+        EngineSpec desired = EngineSpec.of(resolved);
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus status = snapshot.status();
         if (!status.installed()) {
@@ -76,7 +76,9 @@ EngineSpec desired = EngineSpec.of(resolved);
         }
         // Only a node has swarm files. A new engine may simply not have been started yet.
         if (status.daemon().isEmpty()
-                && TopologyFacts.SwarmNode.of(context.outputs(address.node())).role().isPresent()) {
+                && TopologyFacts.SwarmNode.of(context.outputs(address.node()))
+                        .role()
+                        .isPresent()) {
             SwarmStateFiles.check(host, before);
         }
         checkNoDataLoss(host.name(), status, before, after);

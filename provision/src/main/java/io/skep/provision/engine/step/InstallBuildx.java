@@ -1,6 +1,5 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
@@ -11,9 +10,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
-import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Gives a host that builds an image BuildKit, from the source of its engine. A failure is only a warning, because the

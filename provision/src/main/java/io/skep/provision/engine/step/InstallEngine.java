@@ -9,7 +9,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
@@ -19,7 +18,6 @@ import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
-import io.skep.provision.engine.installer.UploadedFile;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -58,16 +56,14 @@ public record InstallEngine(
     @Override
     public String title() {
         return "Install Docker Engine "
-                + EngineSpec.of(spec).version()
-                        .map(version -> version + " ")
-                        .orElse("") + "on " + address.label();
+                + EngineSpec.of(spec).version().map(version -> version + " ").orElse("") + "on " + address.label();
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         Entries resolved = context.resolve(spec);
-EngineSpec desired = EngineSpec.of(resolved);
+        EngineSpec desired = EngineSpec.of(resolved);
         Optional<String> version = desired.version();
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus before = snapshot.status();
@@ -88,7 +84,8 @@ EngineSpec desired = EngineSpec.of(resolved);
                 tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, false));
                 EngineFiles currentFiles = snapshot.files();
                 Entries initialSpec = LogLimit.isOverriddenBy(snapshot.setup().flags(currentFiles))
-                        ? resolved : LogLimit.withDefault(resolved, currentFiles.daemonJson());
+                        ? resolved
+                        : LogLimit.withDefault(resolved, currentFiles.daemonJson());
                 host.write(
                         host.desiredFiles(currentFiles, initialSpec, Entries.NONE, before.changePending()),
                         currentFiles);
@@ -193,7 +190,12 @@ EngineSpec desired = EngineSpec.of(resolved);
         Optional<EngineInstaller> installer =
                 desired.source().isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
-                && !host.connection().query(installer.get() instanceof EngineInstaller.FromFile file ? file.checkUpToDate() : installer.get().checkOrigin()).isSuccess();
+                && !host.connection()
+                        .query(
+                                installer.get() instanceof EngineInstaller.FromFile file
+                                        ? file.checkUpToDate()
+                                        : installer.get().checkOrigin())
+                        .isSuccess();
     }
 
     /**
@@ -251,18 +253,20 @@ EngineSpec desired = EngineSpec.of(resolved);
         }
     }
 
-    private static void uploadFile(EngineHost host, EngineInstaller installer) throws RemoteException, InterruptedException {
-if (installer instanceof EngineInstaller.FromFile file && file.requiredUpload().isPresent()) {
-file.requiredUpload().get().upload(host);
-}
-}
+    private static void uploadFile(EngineHost host, EngineInstaller installer)
+            throws RemoteException, InterruptedException {
+        if (installer instanceof EngineInstaller.FromFile file
+                && file.requiredUpload().isPresent()) {
+            file.requiredUpload().get().upload(host);
+        }
+    }
 
-/** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
+    /** Restarts the engine if necessary, verifies that the installed version is running, and returns its status. */
     private static EngineStatus verifyRunning(
             EngineHost host, EngineStatus status, EngineSpec desired, boolean firstInstall)
             throws RemoteException, InterruptedException {
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
-Optional<String> version = desired.version();
+        Optional<String> version = desired.version();
         boolean restarts = !status.isOperational() || status.needsRestart();
         Optional<String> problem = restarts ? host.restartAndVerify(expected) : host.checkHealth(status, expected);
         if (problem.isPresent() && expected.listenAddress().isPresent()) {
@@ -312,5 +316,50 @@ Optional<String> version = desired.version();
             }
         }
         return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
+    }
+
+    /**
+     * Guards against a downgrade that would hide an engine's images and containers. An engine first installed with version
+     * 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
+     * Otherwise it starts empty, although nothing is deleted.
+     *
+     * @param status the engine's status before the installation; an engine that does not respond cannot be checked
+     * @param spec the engine's resolved spec
+     */
+    private record ImageStoreCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
+
+        private static final int FIRST_CONTAINERD_VERSION = 29;
+        private static final String FEATURES = "features";
+        private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
+
+        /**
+         * Fails if the next version would start without the existing images and containers, unless a store was chosen
+         * explicitly.
+         */
+        void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
+            Optional<EngineStatus.Running> engineWithData = status.daemon()
+                    .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
+                    .filter(running -> !EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, running.version()));
+            Optional<String> olderVersion =
+                    nextVersion.filter(version -> EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, version));
+            if (engineWithData.isEmpty() || olderVersion.isEmpty() || isStoreConfigured()) {
+                return;
+            }
+            EngineStatus.Running running = engineWithData.get();
+            throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers()
+                    + " containers and " + running.images() + " images in containerd's image store, and "
+                    + olderVersion.get()
+                    + " would start without them. Set options = { features = { containerd-snapshotter = true } }"
+                    + " to keep using that store, or set the feature to false to use the classic store");
+        }
+
+        private boolean isStoreConfigured() throws RemoteException, InterruptedException {
+            return spec.knownOptions().features().containerdSnapshotter().isPresent()
+                    || host.readFiles()
+                            .daemonJson()
+                            .path(FEATURES)
+                            .path(SNAPSHOTTER_FEATURE)
+                            .asBoolean(false);
+        }
     }
 }

@@ -1,15 +1,13 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.installer.PackageScript;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.Set;
 
@@ -31,7 +29,8 @@ final class KernelModules {
 
     /** Does nothing on other systems, or if the engine is configured not to use iptables. */
     static void ensure(EngineHost host, HostFacts facts, EngineSpec spec) throws RemoteException, InterruptedException {
-        boolean usesIptables = spec.knownOptions().iptables() && !spec.knownOptions().firewallBackend().equals("nftables");
+        boolean usesIptables = spec.knownOptions().iptables()
+                && !spec.knownOptions().firewallBackend().equals("nftables");
         if (!usesIptables
                 || !SYSTEMS.contains(facts.system())
                 || !facts.version().matches("[1-9]\\d(\\..*)?")) {

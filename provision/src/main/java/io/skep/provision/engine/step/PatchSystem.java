@@ -9,7 +9,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -56,7 +55,7 @@ public record PatchSystem(
             return Entries.NONE;
         }
         upgrade(host);
-        
+
         boolean rebootRequired = desired.reboot() == EngineSpec.Reboot.ALWAYS
                 || host.connection().query(SystemPatches.REBOOT_REQUIRED).isSuccess();
         if (rebootRequired && desired.reboot() == EngineSpec.Reboot.NEVER) {

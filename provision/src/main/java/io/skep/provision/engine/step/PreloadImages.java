@@ -10,7 +10,6 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.bundle.ImageTag;

@@ -93,8 +93,10 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
         for (EngineInstaller installer : installers) {
             String availableVersions =
                     host.connection().query(installer.listVersions()).stdout();
-            List<String> versions = installer instanceof EngineInstaller.FromFile file ? file.rollbackVersions(availableVersions) : installer.parseVersions(availableVersions);
-Optional<String> exactVersion = versions.stream()
+            List<String> versions = installer instanceof EngineInstaller.FromFile file
+                    ? file.rollbackVersions(availableVersions)
+                    : installer.parseVersions(availableVersions);
+            Optional<String> exactVersion = versions.stream()
                     .filter(offered -> installer.satisfies(version, offered))
                     .findFirst();
             if (exactVersion.isPresent()) {

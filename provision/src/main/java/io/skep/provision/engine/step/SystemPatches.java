@@ -1,10 +1,10 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.Installers;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
@@ -41,7 +41,9 @@ public final class SystemPatches {
      * supports holds.
      */
     static Optional<Command> upgradeCommand(HostFacts facts) {
-        return Installers.find(facts).orElse(null) instanceof EngineInstaller.WithSystemUpgrade installer ? Optional.of(installer.upgradeSystem(facts)) : Optional.empty();
+        return Installers.find(facts).orElse(null) instanceof EngineInstaller.WithSystemUpgrade installer
+                ? Optional.of(installer.upgradeSystem(facts))
+                : Optional.empty();
     }
 
     /** Returns the patch level last applied to a host, or an empty string if skep never patched it. */

@@ -1,19 +1,18 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +43,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
         EngineStatus status = host.readStatus();
         EngineFiles before = host.readFiles();
         EngineSpec engine = EngineSpec.of(spec);
-TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
+        TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
         removedSettings.keySet().removeAll(STORAGE_ATTRIBUTES);
         // Keep the features, because one of them selects the image store.
         removedSettings.put(EngineSpec.OPTIONS, engine.options().with("features", Value.NOTHING));

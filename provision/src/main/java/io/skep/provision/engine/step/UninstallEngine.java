@@ -1,18 +1,16 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
@@ -35,11 +33,9 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         EngineSpec engine = EngineSpec.of(spec);
-if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
+        if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
                 || (host.readStatus().installed()
-                        && !host.connection()
-                                .query(installer.checkOrigin())
-                                .isSuccess())) {
+                        && !host.connection().query(installer.checkOrigin()).isSuccess())) {
             context.progress(
                     "warning: the engine on " + host.name()
                             + " was not uninstalled, because it did not come from the packages or archive that its block names");

@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.auth.AgentClient.AgentKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,13 @@ import java.util.function.Supplier;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
 import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
+import net.schmizz.sshj.userauth.method.AuthKeyboardInteractive;
 import net.schmizz.sshj.userauth.method.AuthMethod;
+import net.schmizz.sshj.userauth.method.AuthPassword;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
+import net.schmizz.sshj.userauth.method.ChallengeResponseProvider;
 import net.schmizz.sshj.userauth.password.PasswordUtils;
+import net.schmizz.sshj.userauth.password.Resource;
 
 /**
  * Collects the credentials for one login, in the order in which they are offered: the configured keys, the agent's other keys, ssh's
@@ -282,5 +287,52 @@ public final class LoginMethods {
 
     private RemoteException failure(String reason) {
         return new RemoteException("cannot log in to " + host + ": " + reason, false);
+    }
+
+    /**
+     * Supplies a password to the server, either directly or in response to a keyboard-interactive prompt without echo (RFC
+     * 4256). The password is sent only once, so that a wrong one does not lock the account.
+     */
+    private static final class PasswordResponder implements ChallengeResponseProvider {
+
+        private final String password;
+        private boolean passwordSent;
+
+        private PasswordResponder(String password) {
+            this.password = password;
+        }
+
+        /** Returns the {@code password} authentication method. */
+        static AuthMethod direct(String password) {
+            return new AuthPassword(PasswordUtils.createOneOff(password.toCharArray()));
+        }
+
+        /** Returns the {@code keyboard-interactive} authentication method. */
+        static AuthMethod interactive(String password) {
+            return new AuthKeyboardInteractive(new PasswordResponder(password));
+        }
+
+        @Override
+        public List<String> getSubmethods() {
+            return List.of();
+        }
+
+        @Override
+        @SuppressWarnings("rawtypes") // SSHJ declares the raw type.
+        public void init(Resource resource, String name, String instruction) {
+            // The name and instruction are meant for interactive users.
+        }
+
+        @Override
+        public char[] getResponse(String prompt, boolean echo) {
+            boolean shouldSend = !echo && !passwordSent;
+            passwordSent |= shouldSend;
+            return shouldSend ? password.toCharArray() : new char[0];
+        }
+
+        @Override
+        public boolean shouldRetry() {
+            return false;
+        }
     }
 }

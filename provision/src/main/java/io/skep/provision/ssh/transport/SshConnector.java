@@ -10,11 +10,18 @@ import io.skep.provision.ssh.auth.Authentication;
 import io.skep.provision.ssh.auth.HostKeyCheck;
 import io.skep.provision.ssh.auth.LoginMethods;
 import io.skep.provision.ssh.auth.LoginRejectedException;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javax.net.SocketFactory;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -238,5 +245,73 @@ public final class SshConnector {
 
     private String describeRoute() {
         return tunnel.describeRoute();
+    }
+
+    /**
+     * Creates the socket of one connection, with TCP_NODELAY, without which a login takes about three times as long. It
+     * keeps the first bytes that arrive, because SSHJ discards what a server sends in place of its greeting.
+     */
+    private static final class NoDelaySockets extends SocketFactory {
+
+        private static final int KEPT_BYTES = 32;
+
+        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+
+        String firstBytes() {
+            return received.toString(StandardCharsets.US_ASCII);
+        }
+
+        @Override
+        public Socket createSocket() throws IOException {
+            Socket socket = new Socket() {
+                @Override
+                public InputStream getInputStream() throws IOException {
+                    return new FilterInputStream(super.getInputStream()) {
+                        // SSHJ reads the greeting byte by byte.
+                        @Override
+                        public int read() throws IOException {
+                            int next = super.read();
+                            if (next >= 0 && received.size() < KEPT_BYTES) {
+                                received.write(next);
+                            }
+                            return next;
+                        }
+
+                        @Override
+                        public int read(byte[] buffer, int offset, int length) throws IOException {
+                            return in.read(buffer, offset, length);
+                        }
+                    };
+                }
+            };
+            socket.setTcpNoDelay(true);
+            socket.setKeepAlive(true);
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw unsupported();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            throw unsupported();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw unsupported();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            throw unsupported();
+        }
+
+        private static UnsupportedOperationException unsupported() {
+            return new UnsupportedOperationException(
+                    "only unconnected sockets are supported, because SSHJ connects them itself");
+        }
     }
 }

@@ -1,16 +1,15 @@
 package io.skep.provision.tls.context;
 
-import io.skep.provision.engine.spec.ListenAddress;
-import io.skep.plans.resource.HostOutputs;
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.EngineType;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.ListenAddress;
 import io.skep.provision.tls.ClientFiles;
 import io.skep.provision.tls.ClientType;
 import java.nio.file.Files;
@@ -141,9 +140,12 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
      * @param hostOutputs the outputs of the engine's host
      */
     private static Optional<String> endpoint(Entries spec, Entries hostOutputs) {
-        return EngineSpec.of(spec).listenAddress()
+        return EngineSpec.of(spec)
+                .listenAddress()
                 .flatMap(listen -> listen.isWildcard()
-                        ? HostOutputs.of(hostOutputs).address().map(address -> new ListenAddress(address, listen.port()).hostAndPort())
+                        ? HostOutputs.of(hostOutputs)
+                                .address()
+                                .map(address -> new ListenAddress(address, listen.port()).hostAndPort())
                         : Optional.of(listen.hostAndPort()))
                 .map(hostAndPort -> "tcp://" + hostAndPort);
     }

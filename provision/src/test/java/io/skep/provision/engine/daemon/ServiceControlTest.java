@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.Specs;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.fake.FakeHostContext;
@@ -90,8 +90,8 @@ class ServiceControlTest {
                 "proxy",
                 Entries.of(Map.of("http", Values.text("http://proxy:3128"))))));
 
-        Entries observed =
-                ServiceDropIn.parse(ServiceExports.render(ServiceDropIn.variables(EngineSpec.of(spec))), Set.of("ONE", "TWO"));
+        Entries observed = ServiceDropIn.parse(
+                ServiceExports.render(ServiceDropIn.variables(EngineSpec.of(spec))), Set.of("ONE", "TWO"));
 
         assertThat(observed.get("environment")).isEqualTo(spec.get("environment"));
         assertThat(Values.textOf(Values.entriesOf(observed, "proxy"), "http")).hasValue("http://proxy:3128");

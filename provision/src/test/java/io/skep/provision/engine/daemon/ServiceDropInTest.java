@@ -1,10 +1,10 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +32,8 @@ class ServiceDropInTest {
                         Environment="NO_PROXY=10.0.0.0/8,localhost"
                         Environment="TMPDIR=/big"
                         """);
-        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of()))
+                .isEqualTo(spec);
     }
 
     @Test
@@ -47,7 +48,8 @@ class ServiceDropInTest {
         Entries spec = Entries.of(Map.of("environment", Values.textEntries(Map.of("X", text))));
 
         assertThat(ServiceDropIn.render(EngineSpec.of(spec)).lines()).hasSize(3);
-        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of())).isEqualTo(spec);
+        assertThat(ServiceDropIn.parse(ServiceDropIn.render(EngineSpec.of(spec)), Set.of()))
+                .isEqualTo(spec);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.spec.DaemonKeys;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHost;
@@ -249,7 +249,8 @@ class UntidyHostTest {
                 "The following packages have unmet dependencies:\n" + unmet
                         + "\nE: Unable to correct problems, you have held broken packages.\n");
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).withHost("alpha", old.host), ENGINE);
-        InstallEngine.prepareUpgrade(host, host.readStatus(), EngineSpec.of(Entries.NONE.with("version", Values.text("20.10"))));
+        InstallEngine.prepareUpgrade(
+                host, host.readStatus(), EngineSpec.of(Entries.NONE.with("version", Values.text("20.10"))));
     }
 
     private void configure(Entries spec) throws Exception {

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.simulated;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.Command;
@@ -17,6 +16,7 @@ import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.debian.DebianPackages;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.PreloadImages;
 import io.skep.provision.facts.HostFacts;
 import java.util.Map;
@@ -119,7 +119,8 @@ class SimulatedEngineTest {
                 Values.textEntries(Map.of("url", "https://example.org/docker.tgz", "sha256", "ab".repeat(32)));
         Entries spec = Entries.of(Map.of(
                 "source", Values.text(source), "archive", archive, "script", archive, "version", Values.text("28.5")));
-        EngineInstaller installer = EngineSources.find(DEBIAN, EngineSpec.of(spec)).orElseThrow();
+        EngineInstaller installer =
+                EngineSources.find(DEBIAN, EngineSpec.of(spec)).orElseThrow();
         assertThat(run(installer.checkUpToDate()).isSuccess()).isFalse();
         assertThat(run(installer.prepare(DEBIAN, false)).isSuccess()).isTrue();
 
@@ -134,9 +135,8 @@ class SimulatedEngineTest {
         assertThat(run(installer.checkUpToDate()).isSuccess()).isTrue();
         assertThat(EngineSource.values())
                 .filteredOn(other -> !other.keyword().equals(source))
-                .flatExtracting(other ->
-                        EngineSources.find(DEBIAN, EngineSpec.of(spec), other).stream()
-                                .toList())
+                .flatExtracting(other -> EngineSources.find(DEBIAN, EngineSpec.of(spec), other).stream()
+                        .toList())
                 .noneMatch(other -> run(other.checkOrigin()).isSuccess());
     }
 }

@@ -1,13 +1,12 @@
 package io.skep.provision.engine.step;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.fake.FakeHost;
 import io.skep.provision.fake.FakeHostContext;

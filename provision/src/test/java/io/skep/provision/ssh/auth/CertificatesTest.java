@@ -12,6 +12,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.provision.lab.LocalCommands;
 import io.skep.provision.ssh.EmbeddedSshServer;
 import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.auth.HostKeyCheck.HostCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

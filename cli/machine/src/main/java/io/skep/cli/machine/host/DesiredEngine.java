@@ -1,15 +1,13 @@
 package io.skep.cli.machine.host;
 
-import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.LatestEngine;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +44,7 @@ public record DesiredEngine(String version, String source) {
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(connection);
         Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, EngineSpec.NONE);
-        
+
         Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, EngineSpec.NONE, EngineSource.DOCKER);
         if (dockerInstaller.isEmpty()
                 || isInstalledBy(defaultInstaller, connection)

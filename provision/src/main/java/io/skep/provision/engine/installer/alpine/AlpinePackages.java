@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * /etc/apk/world}, where apk lists the requested packages. The packages that contain the binaries are pinned too,
  * because {@code docker} accepts any version of them.
  */
-public final class AlpinePackages implements EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
+public final class AlpinePackages
+        implements EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
 
     /**
      * Matches a version in the output of {@code apk policy}, which lists the versions below the package name, each
@@ -98,7 +99,6 @@ public final class AlpinePackages implements EngineInstaller.WithBuildx, EngineI
 
     @Override
     public Command upgradeSystem(HostFacts facts) {
-        return 
-                PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n");
+        return PackageScript.of(PackageScript.waitForCloudInit(facts) + "apk --wait 600 --update-cache upgrade\n");
     }
 }

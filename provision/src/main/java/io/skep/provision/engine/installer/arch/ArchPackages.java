@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * Installs the {@code docker} package of Arch Linux. Arch provides one version at a time and cannot hold it, so the
  * next system upgrade also upgrades the engine. The install command prints a note about this.
  */
-public final class ArchPackages implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.Removable {
+public final class ArchPackages
+        implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.Removable {
 
     private static final Pattern VERSION = Pattern.compile("(?m)^Version +: (?:\\d+:)?(\\S+)$");
 

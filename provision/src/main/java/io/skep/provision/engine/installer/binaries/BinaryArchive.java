@@ -18,6 +18,49 @@ import java.util.Optional;
  * @param archive the archive's location and checksum
  */
 public record BinaryArchive(InstallerFile archive) implements EngineInstaller.FromFile, EngineInstaller.Removable {
+    /**
+     * The systemd units for an engine installed from static binaries, which ship without units. See systemd.service(5),
+     * systemd.socket(5) and dockerd's {@code -H fd://} flag. The engine starts the bundled containerd itself, and its own
+     * directory comes first on its PATH.
+     */
+    private static final String SOCKET_UNIT = """
+            [Unit]
+            Description=Socket of Docker Engine
+
+            [Socket]
+            ListenStream=/run/docker.sock
+            SocketGroup=docker
+            SocketMode=0660
+
+            [Install]
+            WantedBy=sockets.target
+            """;
+
+    private static final String SERVICE_UNIT = """
+            [Unit]
+            Description=Docker Engine
+            Requires=docker.socket
+            Wants=network-online.target
+            After=network-online.target docker.socket firewalld.service
+
+            [Service]
+            Type=notify
+            Environment=PATH=%1$s:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+            ExecStart=%1$s/dockerd -H fd://
+            ExecReload=/bin/kill -s HUP $MAINPID
+            TimeoutStartSec=0
+            Restart=always
+            RestartSec=2
+            Delegate=yes
+            KillMode=process
+            LimitNOFILE=1048576
+            LimitNPROC=infinity
+            TasksMax=infinity
+            OOMScoreAdjust=-500
+
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(EngineFiles.STATIC_BINARIES);
 
     /** The directory on the host that contains all extracted archives. */
     public static final String VERSIONS_DIRECTORY = EngineFiles.STATIC_VERSIONS;
@@ -126,8 +169,8 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
                 """.formatted(
                         EngineFiles.STATIC_BINARIES,
                         directoryAndVersion[0],
-                        Command.quoteAll(List.of(SystemdUnits.SOCKET)),
-                        Command.quoteAll(List.of(SystemdUnits.SERVICE)),
+                        Command.quoteAll(List.of(SOCKET_UNIT)),
+                        Command.quoteAll(List.of(SERVICE_UNIT)),
                         Command.quoteAll(List.of(directoryAndVersion[1]))));
     }
 

@@ -16,7 +16,12 @@ import java.util.SortedMap;
  * Installs the distribution's {@code docker.io} package, plus {@code docker-cli} if the CLI is packaged separately. The
  * packages come from the host's configured repositories and are verified with their keys.
  */
-public final class DebianPackages implements EngineInstaller.Cacheable, EngineInstaller.WithRootlessExtras, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
+public final class DebianPackages
+        implements EngineInstaller.Cacheable,
+                EngineInstaller.WithRootlessExtras,
+                EngineInstaller.WithBuildx,
+                EngineInstaller.WithSystemUpgrade,
+                EngineInstaller.Removable {
 
     private static final String ENGINE_PACKAGE = "docker.io";
     private static final String CLI_PACKAGE = "docker-cli";

@@ -21,7 +21,11 @@ import java.util.SortedMap;
  * @param docker the repository as configured in the topology
  * @param repository the corresponding apt source
  */
-public record DockerPackages(DockerRepository docker, AptRepository repository) implements EngineInstaller.Cacheable, EngineInstaller.WithRootlessExtras, EngineInstaller.WithBuildx, EngineInstaller.Removable {
+public record DockerPackages(DockerRepository docker, AptRepository repository)
+        implements EngineInstaller.Cacheable,
+                EngineInstaller.WithRootlessExtras,
+                EngineInstaller.WithBuildx,
+                EngineInstaller.Removable {
 
     private static final String ENGINE_PACKAGE = "docker-ce";
     private static final String CLI_PACKAGE = "docker-ce-cli";

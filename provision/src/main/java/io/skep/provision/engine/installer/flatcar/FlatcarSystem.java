@@ -47,5 +47,4 @@ public final class FlatcarSystem implements EngineInstaller {
     public Command checkOrigin() {
         return Command.readOnly("false");
     }
-
 }

@@ -30,7 +30,10 @@ public final class BundledEngine {
 
     /** Returns the file to install for the name of a bundle's engine. */
     static InstallerFile enginePart(EngineSpec.BundleBlock bundle, String name) {
-        return new InstallerFile(LocalFile.partReference(bundle.file().orElse(""), name), false, bundle.sha256().orElse(""));
+        return new InstallerFile(
+                LocalFile.partReference(bundle.file().orElse(""), name),
+                false,
+                bundle.sha256().orElse(""));
     }
 
     /** Returns the refresh target with its desired spec expanded from the bundle. */
@@ -47,7 +50,7 @@ public final class BundledEngine {
      */
     public static Entries expand(Path directory, Entries spec, Optional<Entries> stored) {
         EngineSpec engine = EngineSpec.of(spec);
-Optional<String> file = engine.bundled().file();
+        Optional<String> file = engine.bundled().file();
         if (file.isEmpty() || isExpanded(engine)) {
             return spec;
         }
@@ -55,8 +58,11 @@ Optional<String> file = engine.bundled().file();
             return withContents(spec, engine, file.get(), bundle.manifest());
         } catch (IOException e) {
             // BundleCheck reports the problem if the bundle is actually needed.
-            return stored.map(EngineSpec::of).filter(prior -> prior.bundled().file().equals(file) && prior.comesFrom(EngineSource.BUNDLE) == engine.comesFrom(EngineSource.BUNDLE))
- .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.bundle()), bundledImages(prior))).orElse(spec);
+            return stored.map(EngineSpec::of)
+                    .filter(prior -> prior.bundled().file().equals(file)
+                            && prior.comesFrom(EngineSource.BUNDLE) == engine.comesFrom(EngineSource.BUNDLE))
+                    .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.bundle()), bundledImages(prior)))
+                    .orElse(spec);
         }
     }
 
@@ -85,12 +91,12 @@ Optional<String> file = engine.bundled().file();
 
     /** Returns whether a spec has already been expanded from its bundle. */
     public static boolean isExpanded(EngineSpec spec) {
-return spec.bundled().sha256().isPresent() || !bundledImages(spec).isEmpty();
+        return spec.bundled().sha256().isPresent() || !bundledImages(spec).isEmpty();
     }
 
     private static List<String> bundledImages(EngineSpec spec) {
-String file = spec.bundled().file().orElse("");
-return spec.preload().stream()
+        String file = spec.bundled().file().orElse("");
+        return spec.preload().stream()
                 .filter(reference -> reference.startsWith(LocalFile.partReference(file, "")))
                 .toList();
     }

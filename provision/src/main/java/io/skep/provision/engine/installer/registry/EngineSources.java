@@ -3,9 +3,6 @@ package io.skep.provision.engine.installer.registry;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
-import io.skep.provision.bundle.BundlePart;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.InstallerFile;
@@ -38,16 +35,18 @@ public final class EngineSources {
     }
 
     /** Returns the installer that the spec would have with another source. */
-public static Optional<EngineInstaller> find(HostFacts facts, EngineSpec spec, EngineSource source) {
+    public static Optional<EngineInstaller> find(HostFacts facts, EngineSpec spec, EngineSource source) {
         Optional<? extends EngineInstaller> installer = switch (source) {
- case DISTRIBUTION -> Installers.find(facts);
- case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
- case ARCHIVE -> installerFile(spec.archive()).map(BinaryArchive::new);
- case BUNDLE -> bundleInstaller(spec.bundled());
- case SCRIPT -> installerFile(spec.script()).map(script -> new InstallScript(script, spec.version().orElse("")));
- case NONE -> Optional.empty();
-};
-return installer.filter(candidate -> candidate.supports(facts)).map(EngineInstaller.class::cast);
+            case DISTRIBUTION -> Installers.find(facts);
+            case DOCKER -> dockerInstaller(facts, DockerRepository.of(spec));
+            case ARCHIVE -> installerFile(spec.archive()).map(BinaryArchive::new);
+            case BUNDLE -> bundleInstaller(spec.bundled());
+            case SCRIPT ->
+                installerFile(spec.script())
+                        .map(script -> new InstallScript(script, spec.version().orElse("")));
+            case NONE -> Optional.empty();
+        };
+        return installer.filter(candidate -> candidate.supports(facts)).map(EngineInstaller.class::cast);
     }
 
     /**
@@ -63,8 +62,9 @@ return installer.filter(candidate -> candidate.supports(facts)).map(EngineInstal
 
     /** Returns a message that explains why no installer supports the host. */
     public static String unsupportedReason(HostFacts facts, EngineSpec spec) {
-        String host = "; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
-return switch (spec.sourceOrDefault()) {
+        String host =
+                "; this host runs " + facts.displayName() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+        return switch (spec.sourceOrDefault()) {
             case DISTRIBUTION -> Installers.unsupportedReason(facts);
             case DOCKER ->
                 "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd" + host;
@@ -72,15 +72,11 @@ return switch (spec.sourceOrDefault()) {
                 "installing Docker Engine from an archive or a script requires Linux with systemd" + host;
             case BUNDLE ->
                 "the engine in the bundle is for "
-                        + (spec.bundled().packages().isPresent()
-                                ? "Debian and Ubuntu"
-                                : "Linux with systemd")
+                        + (spec.bundled().packages().isPresent() ? "Debian and Ubuntu" : "Linux with systemd")
                         + host;
             case NONE ->
                 "source = \"none\" prevents skep from installing Docker Engine"
-                        + spec.version()
-                                .map(version -> " " + version)
-                                .orElse("");
+                        + spec.version().map(version -> " " + version).orElse("");
         };
     }
 
@@ -121,7 +117,9 @@ return switch (spec.sourceOrDefault()) {
     }
 
     private static Optional<EngineInstaller> bundleInstaller(EngineSpec.BundleBlock bundle) {
-return bundle.archive().<EngineInstaller>map(name -> new BinaryArchive(BundledEngine.enginePart(bundle, name))).or(() -> bundle.packages().map(name -> new OfflinePackages(BundledEngine.enginePart(bundle, name))));
+        return bundle.archive()
+                .<EngineInstaller>map(name -> new BinaryArchive(BundledEngine.enginePart(bundle, name)))
+                .or(() -> bundle.packages().map(name -> new OfflinePackages(BundledEngine.enginePart(bundle, name))));
     }
 
     /**
@@ -129,6 +127,8 @@ return bundle.archive().<EngineInstaller>map(name -> new BinaryArchive(BundledEn
      * file the source has no installer, so {@link #detectOrigin} skips it.
      */
     private static Optional<InstallerFile> installerFile(EngineSpec.SourceFile block) {
-return block.url().or(block::file).map(location -> new InstallerFile(location, block.url().isPresent(), block.sha256()));
+        return block.url()
+                .or(block::file)
+                .map(location -> new InstallerFile(location, block.url().isPresent(), block.sha256()));
     }
 }

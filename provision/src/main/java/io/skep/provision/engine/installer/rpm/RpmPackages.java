@@ -4,12 +4,17 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.PackageScript;
+import io.skep.provision.engine.installer.PackageVersion;
 import io.skep.provision.facts.HostFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +29,11 @@ import java.util.stream.Stream;
  */
 public record RpmPackages(
         String source, Set<String> systems, String enginePackage, String cliPackage, Optional<RpmRepository> repository)
-        implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
+        implements EngineInstaller.Downloadable,
+                EngineInstaller.WithBuildx,
+                EngineInstaller.WithSystemUpgrade,
+                EngineInstaller.Removable {
+    private static final Pattern LIST_LINE = Pattern.compile("(\\S+)\\.[^.\\s]+\\s+(?:\\d+:)?(\\d\\S*)\\s+\\S+\\s*");
 
     private static final String FIND_PACKAGE_MANAGER = "tool=$(command -v dnf || command -v yum) || exit 1\n";
 
@@ -122,7 +131,7 @@ public record RpmPackages(
 
     @Override
     public List<String> parseVersions(String listing) {
-        return RpmList.parseVersions(listing).getOrDefault(enginePackage, List.of());
+        return parseList(listing).getOrDefault(enginePackage, List.of());
     }
 
     /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
@@ -154,7 +163,7 @@ public record RpmPackages(
     }
 
     private String quotedSpecs(Optional<String> version, String listing) {
-        SortedMap<String, List<String>> available = RpmList.parseVersions(listing);
+        SortedMap<String, List<String>> available = parseList(listing);
         List<String> specs = new ArrayList<>();
         specs.add(enginePackage + version.map(exact -> "-" + exact).orElse(""));
         if (available.containsKey(cliPackage)) {
@@ -197,13 +206,31 @@ public record RpmPackages(
 
     @Override
     public Command uninstall() {
-        return PackageScript.of(findPackageManager() + "\"$tool\" -y remove " + enginePackage + " "
-                + cliPackage + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT);
+        return PackageScript.of(findPackageManager() + "\"$tool\" -y remove " + enginePackage + " " + cliPackage
+                + " || exit 1\n" + RpmRepository.REMOVE_SCRIPT);
     }
 
     @Override
     public Command upgradeSystem(HostFacts facts) {
         return PackageScript.of(PackageScript.waitForCloudInit(facts) + findPackageManager()
                 + "\"$tool\" -q clean expire-cache && \"$tool\" -y upgrade\n");
+    }
+
+    /**
+     * Parses the output of {@code list --showduplicates}, which is the same for yum, dnf 4 and dnf 5: {@code
+     * docker-ce.x86_64 3:28.5.2-1.el9 docker-ce-stable}.
+     */
+    private static SortedMap<String, List<String>> parseList(String output) {
+        TreeMap<String, TreeSet<String>> sorted = new TreeMap<>();
+        output.lines().forEach(line -> {
+            Matcher matcher = LIST_LINE.matcher(line);
+            if (matcher.matches()) {
+                sorted.computeIfAbsent(matcher.group(1), _ -> new TreeSet<>(PackageVersion.NEWEST_FIRST))
+                        .add(matcher.group(2));
+            }
+        });
+        TreeMap<String, List<String>> versions = new TreeMap<>();
+        sorted.forEach((name, packageVersions) -> versions.put(name, List.copyOf(packageVersions)));
+        return versions;
     }
 }

@@ -16,7 +16,11 @@ import java.util.regex.Pattern;
  * Installs the {@code docker} package on openSUSE, and on SUSE Linux Enterprise with the Containers module enabled. The
  * version is held with zypper locks.
  */
-public final class SusePackages implements EngineInstaller.Downloadable, EngineInstaller.WithBuildx, EngineInstaller.WithSystemUpgrade, EngineInstaller.Removable {
+public final class SusePackages
+        implements EngineInstaller.Downloadable,
+                EngineInstaller.WithBuildx,
+                EngineInstaller.WithSystemUpgrade,
+                EngineInstaller.Removable {
 
     private static final Set<String> SYSTEMS =
             Set.of("opensuse-leap", "opensuse-tumbleweed", "sles", "sled", "sles_sap");
@@ -146,8 +150,7 @@ public final class SusePackages implements EngineInstaller.Downloadable, EngineI
 
     @Override
     public Command uninstall() {
-        return 
-                PackageScript.of(ZYPPER_FUNCTION + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n");
+        return PackageScript.of(ZYPPER_FUNCTION + "! rpm -q docker > /dev/null || zypp remove --clean-deps docker\n");
     }
 
     @Override

@@ -65,8 +65,7 @@ class SusePackagesTest {
     @Test
     void a_download_fails_unless_zypper_names_the_file() throws Exception {
         LocalShell shell = new LocalShell(directory);
-        Command download =
-                packages.download(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT);
+        Command download = packages.download(Optional.of("28.3.3-ce-1.1"), SEARCH_OUTPUT);
 
         shell.stub("zypper", "case $* in *--xmlout*) echo '<localfile/>';; esac");
         assertThat(shell.run(download))
