@@ -103,8 +103,7 @@ record CheckedHost(
         HostFacts facts = HostFacts.of(host);
         Optional<EngineInstaller> installer = EngineSources.find(facts, engine);
         if (installer.isEmpty()) {
-            return List.of(new Finding(
-                    true,
+            return List.of(Finding.error(
                     "system",
                     name,
                     EngineSources.unsupportedReason(facts, engine),
@@ -112,8 +111,7 @@ record CheckedHost(
         }
         CommandResult unresolved = host.query(installer.get().checkDns());
         return unresolved.isSuccess() && !unresolved.stdout().isBlank()
-                ? List.of(new Finding(
-                        true,
+                ? List.of(Finding.error(
                         "dns",
                         name,
                         "cannot resolve any package server: "

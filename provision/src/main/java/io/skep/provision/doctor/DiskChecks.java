@@ -31,8 +31,7 @@ final class DiskChecks {
     static List<Finding> errors(String host, HostInspection inspection) {
         List<Finding> findings = new ArrayList<>();
         if (inspection.freeKilobytes() >= 0 && inspection.freeKilobytes() < MIN_FREE_KILOBYTES) {
-            findings.add(new Finding(
-                    true,
+            findings.add(Finding.error(
                     "disk",
                     host,
                     "only " + inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
@@ -55,8 +54,7 @@ final class DiskChecks {
     static List<Finding> warnings(String host, HostInspection inspection) {
         List<Finding> findings = new ArrayList<>();
         if (inspection.freeKilobytes() >= MIN_FREE_KILOBYTES && inspection.freeKilobytes() < LOW_FREE_KILOBYTES) {
-            findings.add(new Finding(
-                    false,
+            findings.add(Finding.warning(
                     "disk",
                     host,
                     inspection.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
@@ -66,8 +64,7 @@ final class DiskChecks {
         checkImageSpace(host, disk).filter(finding -> !finding.fatal()).ifPresent(findings::add);
         if (disk.totalInodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < LOW_FREE_INODES) {
             findings.add(
-                    new Finding(
-                            false,
+                    Finding.warning(
                             "disk",
                             host,
                             "only " + disk.freeInodes() + " inodes are free in the engine's data root",
@@ -92,6 +89,6 @@ final class DiskChecks {
 
     private static Finding unsupportedFileSystem(String host, String type, String remedy) {
         String problem = "the engine's data root would be on " + type + ", which overlay2 does not support";
-        return new Finding(true, STORAGE, host, problem, remedy);
+        return Finding.error(STORAGE, host, problem, remedy);
     }
 }

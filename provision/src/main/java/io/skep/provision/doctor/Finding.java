@@ -22,6 +22,14 @@ public record Finding(boolean fatal, String check, String host, String message, 
         this(fatal, check, host, message, List.of(new NextStep.Manual(remedy + ".")));
     }
 
+    static Finding error(String check, String host, String message, String remedy) {
+        return new Finding(true, check, host, message, remedy);
+    }
+
+    static Finding warning(String check, String host, String message, String remedy) {
+        return new Finding(false, check, host, message, remedy);
+    }
+
     /** Returns the instructions among the next steps, without a final period. */
     public String remedy() {
         return nextSteps.stream()

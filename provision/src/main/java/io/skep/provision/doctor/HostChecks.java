@@ -63,8 +63,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
         if (inspection.swarmState().equals("error")
                 || inspection.swarmState().equals("locked")
                 || !inspection.swarmError().isBlank()) {
-            findings.add(new Finding(
-                    true,
+            findings.add(Finding.error(
                     "swarm",
                     host,
                     "the engine reports this swarm status: "
@@ -74,8 +73,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                             : "Find the cause with `journalctl -u docker` on the host"));
         }
         if (!inspection.missingModules().isEmpty()) {
-            findings.add(new Finding(
-                    false,
+            findings.add(Finding.warning(
                     "kernel",
                     host,
                     "the kernel (" + inspection.kernel() + ") is missing "
@@ -85,16 +83,14 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
         }
         if (inspection.appArmorUnused()) {
             findings.add(
-                    new Finding(
-                            false,
+                    Finding.warning(
                             "apparmor",
                             host,
                             "the kernel has AppArmor, but containers run without its profile",
                             "Install the package that has apparmor_parser (`apt-get install apparmor`), and restart the engine"));
         }
         if (!inspection.resolvesRegistry()) {
-            findings.add(new Finding(
-                    false,
+            findings.add(Finding.warning(
                     "dns",
                     host,
                     "the host cannot resolve registry-1.docker.io",
@@ -117,16 +113,14 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
             }
         }
         if (engineVersions.size() > 1) {
-            findings.add(new Finding(
-                    false,
+            findings.add(Finding.warning(
                     "engine",
                     "",
                     "the engines run different versions: " + String.join(", ", engineVersions),
                     "Set the same version in all engine blocks and run `skep apply`"));
         }
         if (mtus.size() > 1) {
-            findings.add(new Finding(
-                    false,
+            findings.add(Finding.warning(
                     "mtu",
                     "",
                     "the hosts' interfaces have different MTUs: " + mtus,
@@ -141,8 +135,7 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
             String host, HostInspection inspection, String otherHost, HostInspection otherInspection) {
         Duration difference = inspection.clockSkew().minus(otherInspection.clockSkew());
         return difference.abs().compareTo(ERROR_SKEW) > 0
-                ? Optional.of(new Finding(
-                        true,
+                ? Optional.of(Finding.error(
                         "clock",
                         host,
                         "the clock is " + difference.abs().toSeconds() + " s "

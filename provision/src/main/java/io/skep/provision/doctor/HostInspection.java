@@ -39,37 +39,6 @@ public record HostInspection(
         EngineDisk disk,
         boolean appArmorUnused) {
 
-    /** Creates an inspection without file system details. */
-    public HostInspection(
-            Duration clockSkew,
-            long freeKilobytes,
-            String kernel,
-            String engineVersion,
-            String swarmState,
-            String swarmError,
-            String advertiseAddress,
-            int mtu,
-            List<String> missingModules,
-            boolean resolvesRegistry,
-            List<String> routes,
-            List<String> addresses) {
-        this(
-                clockSkew,
-                freeKilobytes,
-                kernel,
-                engineVersion,
-                swarmState,
-                swarmError,
-                advertiseAddress,
-                mtu,
-                missingModules,
-                resolvesRegistry,
-                routes,
-                addresses,
-                EngineDisk.UNKNOWN,
-                false);
-    }
-
     /** Parses the output of {@link HostInspector#COMMAND}. */
     static HostInspection parse(String output, Duration clockSkew) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
@@ -124,13 +93,5 @@ public record HostInspection(
      * @param imageFreeKilobytes the free space in {@code imageDirectory}; negative if unknown
      */
     public record EngineDisk(
-            String type, long freeInodes, long totalInodes, String imageDirectory, long imageFreeKilobytes) {
-        /** Describes a file system that also holds the images. */
-        public EngineDisk(String type, long freeInodes, long totalInodes) {
-            this(type, freeInodes, totalInodes, "", -1);
-        }
-
-        /** A file system about which the host reported nothing. */
-        static final EngineDisk UNKNOWN = new EngineDisk("", -1, 0);
-    }
+            String type, long freeInodes, long totalInodes, String imageDirectory, long imageFreeKilobytes) {}
 }

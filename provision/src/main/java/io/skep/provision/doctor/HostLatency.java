@@ -27,8 +27,7 @@ public record HostLatency(String from, String to, boolean betweenManagers, Optio
             if (latency.betweenManagers
                     && roundTrip.compareTo(RAFT_LIMIT) > 0
                     && reported.add(Set.of(latency.from, latency.to))) {
-                findings.add(new Finding(
-                        false,
+                findings.add(Finding.warning(
                         "latency",
                         latency.from,
                         "a round trip to manager " + latency.to + " takes " + roundTrip.toMillis() + " ms",

@@ -83,8 +83,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         }
         return tooLarge.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(
-                        false,
+                : Optional.of(Finding.warning(
                         "mtu",
                         smallest.get().getKey(),
                         "the host's MTU of " + mtu + " is too small for " + String.join(", ", tooLarge),

@@ -21,8 +21,7 @@ public record PortProbeResult(String from, String to, SwarmPort port, PortState 
         return switch (state) {
             case OPEN -> Optional.empty();
             case BLOCKED ->
-                Optional.of(new Finding(
-                        true,
+                Optional.of(Finding.error(
                         "port",
                         to,
                         problem,
@@ -30,8 +29,7 @@ public record PortProbeResult(String from, String to, SwarmPort port, PortState 
                                 + " (check `ufw status`, `firewall-cmd --list-all` and `iptables -L INPUT`) and in any"
                                 + " firewall between the hosts, such as a cloud security group"));
             case UNKNOWN ->
-                Optional.of(new Finding(
-                        false,
+                Optional.of(Finding.warning(
                         "port",
                         to,
                         "could not determine whether " + problem,

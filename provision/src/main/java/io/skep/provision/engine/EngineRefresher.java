@@ -18,7 +18,6 @@ import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.EngineStatusReader;
 import io.skep.provision.engine.daemon.EngineTls;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.daemon.Rootless;
@@ -76,7 +75,7 @@ record EngineRefresher(
 
     /** Reads what every refresh needs in one round trip. A read that is not listed here costs another. */
     private ReadOnlyConnection prefetch(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        List<Command> queries = new ArrayList<>(List.of(EngineStatusReader.COMMAND, HostFacts.COMMAND));
+        List<Command> queries = new ArrayList<>(List.of(EngineStatus.COMMAND, HostFacts.COMMAND));
         if (!(managedAttributes.get(EngineSpec.USERS) instanceof Value.Nothing)) {
             queries.add(DockerGroup.READ_MEMBERS);
         }
@@ -88,7 +87,7 @@ record EngineRefresher(
     }
 
     private Observed refresh(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
-        EngineStatus status = EngineStatusReader.read(host);
+        EngineStatus status = EngineStatus.read(host);
         if (!status.installed()) {
             return new Observed.Absent();
         }

@@ -1,7 +1,6 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -10,18 +9,14 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.step.StepOnHost;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Installs or changes a host's firewall, and keeps the new rules only if skep can still open a connection. */
-public record ConfigureFirewall(Address address, Entries spec) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost {
 
     @Override
     public String title() {

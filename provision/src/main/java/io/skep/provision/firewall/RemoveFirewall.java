@@ -1,18 +1,13 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.step.StepOnHost;
 
 /** Removes the table, its files and its service from a host that continues to exist. */
-public record RemoveFirewall(Address address) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record RemoveFirewall(Address address) implements StepOnHost {
 
     @Override
     public String title() {

@@ -151,7 +151,7 @@ class HostInspectorTest {
 
         assertThat(root.resolve("measured")).hasContent(root.toString());
         assertThat(inspection.freeKilobytes()).isEqualTo(4242);
-        assertThat(inspection.disk()).isEqualTo(new EngineDisk("xfs ftype=0", 7, 100));
+        assertThat(inspection.disk()).isEqualTo(new EngineDisk("xfs ftype=0", 7, 100, "", -1));
     }
 
     private void stubProgram(String name, String script) throws IOException {

@@ -140,7 +140,7 @@ class HandshakeTest {
 
     /** Simulates an engine restart. Like the engine's step, keeps the certificate while it is valid. */
     private void restartEngine() throws Exception {
-        CertificateAuthority authority = ServerCertificate.authority(context);
+        CertificateAuthority authority = CertificateAuthority.require(context);
         ServerCertificate server =
                 new ServerCertificate(TLS, SubjectAltNames.normalize(List.of("localhost", "127.0.0.1")));
         if (!server.status(authority, certificate, context.now()).equals(ServerCertificate.VALID)) {

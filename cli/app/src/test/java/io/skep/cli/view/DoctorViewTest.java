@@ -29,7 +29,9 @@ class DoctorViewTest {
             List.of(),
             true,
             List.of(),
-            List.of());
+            List.of(),
+            new HostInspection.EngineDisk("", -1, 0, "", -1),
+            false);
     private static final DoctorView VIEW = new DoctorView(
             new TreeMap<>(Map.of("a", INSPECTION, "b", INSPECTION)),
             List.of(GOSSIP),

@@ -262,7 +262,6 @@ public final class PackageDelivery {
                 Pattern.compile("(?m)^package (\\w[\\w.+~%-]*) (\\d{1,9}) ([0-9a-f]{64})$");
         private static final Pattern MIRROR = Pattern.compile("(?m)^mirror (\\d{1,10}) (\\d{1,9})$");
 
-
         /** Returns empty if there is nothing to download. */
         static Optional<PendingDownloads> parse(String output) {
             Matcher directory = DIRECTORY.matcher(output);
@@ -289,6 +288,6 @@ public final class PackageDelivery {
         }
     }
 
-        /** A package, with the size and checksum that the host's signed package index gives for it. */
-        private record PackageFile(String name, long size, String sha256) {}
+    /** A package, with the size and checksum that the host's signed package index gives for it. */
+    private record PackageFile(String name, long size, String sha256) {}
 }

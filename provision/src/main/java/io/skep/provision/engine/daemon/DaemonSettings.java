@@ -28,23 +28,15 @@ public final class DaemonSettings {
     private static final String OPTIONS = "options";
 
     /** Maps each attribute that corresponds to a single {@code daemon.json} key to that key. */
-    private static final Map<String, String> KEYS_BY_ATTRIBUTE = Map.of(
-            "storage_driver",
-            "storage-driver",
-            "storage_opts",
-            "storage-opts",
-            "data_root",
-            "data-root",
-            "registry_mirrors",
-            "registry-mirrors",
-            "insecure_registries",
-            "insecure-registries",
-            "log_driver",
-            "log-driver",
-            "log_opts",
-            "log-opts",
-            LABELS,
-            LABELS);
+    private static final Map<String, String> KEYS_BY_ATTRIBUTE = Map.ofEntries(
+            Map.entry("storage_driver", "storage-driver"),
+            Map.entry("storage_opts", "storage-opts"),
+            Map.entry("data_root", "data-root"),
+            Map.entry("registry_mirrors", "registry-mirrors"),
+            Map.entry("insecure_registries", "insecure-registries"),
+            Map.entry("log_driver", "log-driver"),
+            Map.entry("log_opts", "log-opts"),
+            Map.entry(LABELS, LABELS));
 
     /** The keys that a running engine applies on reload. */
     private static final Set<String> RELOADABLE_KEYS =

@@ -40,7 +40,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     }
 
     public EngineStatus readStatus() throws RemoteException, InterruptedException {
-        return EngineStatusReader.read(connection);
+        return EngineStatus.read(connection);
     }
 
     public EngineSnapshot snapshot() throws RemoteException, InterruptedException {

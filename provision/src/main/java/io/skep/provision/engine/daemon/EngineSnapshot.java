@@ -18,13 +18,13 @@ public record EngineSnapshot(ReadOnlyConnection reader, String name) {
         List<String> paths = new ArrayList<>(EngineFiles.READ_PATHS);
         paths.add(Rootless.MARKER_FILE);
         ReadOnlyConnection reader =
-                host.prefetch(List.of(EngineStatusReader.COMMAND, HostFacts.COMMAND, HostSetup.COMMAND), paths);
+                host.prefetch(List.of(EngineStatus.COMMAND, HostFacts.COMMAND, HostSetup.COMMAND), paths);
         HostFacts.readThrough(host, reader);
         return new EngineSnapshot(reader, name);
     }
 
     public EngineStatus status() throws RemoteException, InterruptedException {
-        return EngineStatusReader.read(reader);
+        return EngineStatus.read(reader);
     }
 
     public EngineFiles files() throws RemoteException, InterruptedException {

@@ -1,7 +1,21 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.provision.engine.daemon.EngineStatus.Running;
+import io.skep.provision.engine.spec.JsonValues;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The status of the engine on a host.
@@ -18,6 +32,30 @@ public record EngineStatus(
         boolean installIncomplete,
         boolean changePending,
         Optional<Running> daemon) {
+    private static final String INFO_FORMAT = "{\"driver\":{{json .Driver}},\"status\":{{json .DriverStatus}},"
+            + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
+            + "\"swarm\":{{json .Swarm.LocalNodeState}}}";
+
+    private static final String SCRIPT =
+            """
+            command -v dockerd > /dev/null || exit 0
+            echo "installed $(dockerd --version)"
+            [ ! -e %s ] || echo pending
+            dpkg-query -W -f '${db:Status-Status}\n' docker.io docker-ce containerd containerd.io runc 2> /dev/null |
+              grep -qE '^(unpacked|half-|triggers-)' && echo unfinished
+            if %s; then
+              echo "version $(timeout 30 docker version --format '{{json .Server}}')"
+              echo "info $(timeout 30 docker info --format '%s')"
+            fi
+            """.formatted(EngineFiles.BACKUP_DIRECTORY, Rootless.SAFE_TO_QUERY, INFO_FORMAT);
+
+    /**
+     * Reads the {@link EngineStatus} of a host. A stopped engine is not queried, because socket activation would start it.
+     * Package states are those of dpkg-query(1).
+     */
+    public static final Command COMMAND = Command.readOnly("sh", "-c", TimeLimits.scaleScript(SCRIPT));
+
+    private static final Pattern BINARY_VERSION = Pattern.compile("Docker version ([^ ,]+)");
 
     /**
      * What a running engine reports about itself.
@@ -58,5 +96,57 @@ public record EngineStatus(
         return daemon.filter(running ->
                         !binaryVersion.isEmpty() && !running.version().equals(binaryVersion))
                 .isPresent();
+    }
+
+    public static EngineStatus read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        CommandResult output = host.query(COMMAND);
+        if (!output.isSuccess()) {
+            throw new RemoteException(
+                    "cannot read the status of Docker Engine: "
+                            + output.stderr().strip(),
+                    false);
+        }
+        return parse(output.stdout());
+    }
+
+    public static EngineStatus parse(String output) {
+        Map<String, String> lines = new TreeMap<>();
+        output.lines().forEach(line -> {
+            String[] parts = line.split(" ", 2);
+            lines.put(parts[0], parts.length == 2 ? parts[1] : "");
+        });
+        Matcher binary = BINARY_VERSION.matcher(lines.getOrDefault("installed", ""));
+        return new EngineStatus(
+                lines.containsKey("installed"),
+                binary.find() ? binary.group(1) : "",
+                lines.containsKey("unfinished"),
+                lines.containsKey("pending"),
+                parseRunning(lines.getOrDefault("version", ""), lines.getOrDefault("info", "")));
+    }
+
+    private static Optional<Running> parseRunning(String version, String info) {
+        Optional<ObjectNode> serverJson = JsonValues.parseObject(version);
+        Optional<ObjectNode> infoJson = JsonValues.parseObject(info);
+        // From 28.0, a `docker info` that is interrupted by its timeout still prints the template, with empty values.
+        if (serverJson.isEmpty()
+                || infoJson.isEmpty()
+                || infoJson.get().path("driver").asString("").isEmpty()) {
+            return Optional.empty();
+        }
+        TreeSet<String> components = new TreeSet<>();
+        for (JsonNode component : serverJson.get().path("Components")) {
+            components.add(component.path("Name").asString(""));
+        }
+        return Optional.of(new Running(
+                serverJson.get().path("Version").asString(""),
+                serverJson.get().path("ApiVersion").asString(""),
+                serverJson.get().path("Arch").asString(""),
+                components,
+                infoJson.get().path("driver").asString(""),
+                infoJson.get().path("status").toString().contains("io.containerd.snapshotter"),
+                infoJson.get().path("root").asString(""),
+                infoJson.get().path("containers").asLong(0),
+                infoJson.get().path("images").asLong(0),
+                infoJson.get().path("swarm").asString("inactive")));
     }
 }

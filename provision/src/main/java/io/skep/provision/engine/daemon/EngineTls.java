@@ -75,7 +75,7 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
         TreeMap<String, Value> observed = new TreeMap<>();
         boolean listensThroughSystemd =
                 network.listening() && files.machineDropIn().isEmpty();
-        SocketDropIn.parse(files.socketDropIn())
+        TlsFiles.parseSocketDropIn(files.socketDropIn())
                 .filter(_ -> listensThroughSystemd)
                 .ifPresent(actual -> {
                     Value value =
@@ -115,7 +115,7 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
     TlsFiles desiredFiles(
             ApplyContext context, Address engine, String hostName, TlsFiles current, boolean renewCertificate) {
         CertificateAuthority authority = CertificateAuthority.require(context);
-        String socket = SocketDropIn.render(listen);
+        String socket = TlsFiles.renderSocketDropIn(listen);
         ServerCertificate server =
                 new ServerCertificate(tls, subjectAltNames(HostOutputs.of(context.outputs(engine.host())), hostName));
         boolean keepCertificate = !renewCertificate

@@ -7,6 +7,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The file that supplies the environment variables of the engine's service. Under systemd it is a drop-in. Under an
@@ -17,6 +22,9 @@ import java.nio.charset.StandardCharsets;
  * @param sourcedBy the configuration file that sources it; empty under systemd, which finds drop-ins itself
  */
 public record EnvironmentFile(String path, String sourcedBy) {
+    private static final String HEADER = "# Written by skep; changes made here are lost.\n";
+    private static final Pattern EXPORT =
+            Pattern.compile("(?m)^export ([A-Za-z_][A-Za-z0-9_]*)='((?:[^']|'\\\\'')*)'$");
 
     /** The path on hosts where an init script starts the engine. */
     static final String EXPORTS = "/etc/docker/skep.env";
@@ -38,7 +46,7 @@ public record EnvironmentFile(String path, String sourcedBy) {
 
     /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
     public String render(EngineSpec spec) {
-        return sourcedBy.isEmpty() ? ServiceDropIn.render(spec) : ServiceExports.render(ServiceDropIn.variables(spec));
+        return sourcedBy.isEmpty() ? ServiceDropIn.render(spec) : renderExports(ServiceDropIn.variables(spec));
     }
 
     void write(Connection host, String text) throws RemoteException, InterruptedException {
@@ -66,5 +74,28 @@ public record EnvironmentFile(String path, String sourcedBy) {
                 "sh",
                 "-c",
                 "[ -e %2$s ] || exit 0; sed -i '\\,%1$s,d' %2$s; [ -s %2$s ] || rm %2$s".formatted(EXPORTS, sourcedBy));
+    }
+
+    /**
+     * Renders and parses the POSIX shell file that holds the environment of a service started by an init script. skep owns
+     * the whole file.
+     */
+    static String renderExports(SortedMap<String, String> variables) {
+        return variables.isEmpty()
+                ? ""
+                : variables.entrySet().stream()
+                        .map(variable ->
+                                "export " + variable.getKey() + "=" + Command.singleQuote(variable.getValue()) + "\n")
+                        .collect(Collectors.joining("", HEADER, ""));
+    }
+
+    /** Returns the variables that a file exports. */
+    static Map<String, String> parseExports(String file) {
+        TreeMap<String, String> variables = new TreeMap<>();
+        EXPORT.matcher(file)
+                .results()
+                .forEach(
+                        export -> variables.put(export.group(1), export.group(2).replace("'\\''", "'")));
+        return variables;
     }
 }

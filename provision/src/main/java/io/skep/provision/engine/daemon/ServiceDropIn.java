@@ -75,7 +75,7 @@ public final class ServiceDropIn {
      * @param environmentNames the variables to report under {@code environment} even if they have the name of a proxy variable
      */
     public static Entries parse(String file, Set<String> environmentNames) {
-        TreeMap<String, String> environment = new TreeMap<>(ServiceExports.parse(file));
+        TreeMap<String, String> environment = new TreeMap<>(EnvironmentFile.parseExports(file));
         TreeMap<String, Value> proxy = new TreeMap<>();
         file.lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line.strip());

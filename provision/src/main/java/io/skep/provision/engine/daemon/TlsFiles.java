@@ -4,6 +4,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.spec.ListenAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record TlsFiles(
         String socketDropIn, String machineDropIn, String authorities, String certificate, Optional<String> key) {
+    private static final String LISTEN_STREAM = "ListenStream=";
 
     public static final String SOCKET = "/etc/systemd/system/docker.socket.d/skep.conf";
     static final String MACHINE_DROP_IN = "/etc/systemd/system/docker.service.d/10-machine.conf";
@@ -107,5 +109,26 @@ public record TlsFiles(
                 .results()
                 .map(flag -> flag.group(1))
                 .reduce((_, last) -> last);
+    }
+
+    /**
+     * Returns the drop-in that adds a TCP address to the engine's socket unit; see systemd.socket(5). Because systemd holds
+     * the port, the packaged {@code -H fd://} flag stays unchanged, and clients that connect during a restart wait instead
+     * of being refused. {@code FreeBind} lets the engine start at boot before the host has
+     * that address.
+     */
+    static String renderSocketDropIn(ListenAddress address) {
+        return "# Written by skep; changes made here are lost.\n[Socket]\n" + LISTEN_STREAM + address.hostAndPort()
+                + "\nFreeBind=true\n";
+    }
+
+    /** Returns the listen address in a file, if any. */
+    public static Optional<ListenAddress> parseSocketDropIn(String file) {
+        return file.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(LISTEN_STREAM))
+                .map(line -> line.substring(LISTEN_STREAM.length()))
+                .findFirst()
+                .flatMap(ListenAddress::parse);
     }
 }

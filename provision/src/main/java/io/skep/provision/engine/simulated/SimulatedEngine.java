@@ -2,22 +2,26 @@ package io.skep.provision.engine.simulated;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.provision.engine.daemon.ContainerCheck;
+import io.skep.provision.engine.daemon.DaemonValidation;
 import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
-import io.skep.provision.engine.daemon.EngineStatusReader;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.HostNetwork;
+import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.RootlessService;
 import io.skep.provision.engine.daemon.ServiceControl;
-import io.skep.provision.engine.daemon.SocketDropIn;
 import io.skep.provision.engine.daemon.TlsFiles;
+import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.facts.HostFacts;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,7 +151,7 @@ public final class SimulatedEngine {
 
     private Optional<CommandResult> handleServiceCommand(Command command) {
         String line = command.line();
-        if (line.equals(EngineStatusReader.COMMAND.line())) {
+        if (line.equals(EngineStatus.COMMAND.line())) {
             return Optional.of(new CommandResult(0, statusOutput(), ""));
         } else if (line.equals(EngineService.VALIDATE.line())) {
             return Optional.of(daemonConfig().map(SimulatedChecks::validate).orElse(FAILURE));
@@ -160,7 +164,7 @@ public final class SimulatedEngine {
             activeSocketConfig = files.getOrDefault(TlsFiles.SOCKET, "");
             runningVersion = daemonConfig().isPresent() ? installedVersion : "";
             return Optional.of(isRunning() ? SUCCESS : FAILURE);
-        } else if (SocketDropIn.parse(activeSocketConfig)
+        } else if (TlsFiles.parseSocketDropIn(activeSocketConfig)
                 .filter(address ->
                         line.equals(HostNetwork.readCommand(address.port()).line()))
                 .isPresent()) {
@@ -372,6 +376,67 @@ public final class SimulatedEngine {
                     RootlessService.createDataRootCommand(lastArgument),
                     ChangeEngineUser.ownerCommand(lastArgument));
             return noOps.contains(command) ? SUCCESS : Optional.empty();
+        }
+    }
+
+    /**
+     * Simulates the responses to the commands that validate engine settings. The simulated host has a standard setup: no
+     * dockerd flags, no masked units and a regular daemon.json.
+     */
+    private static final class SimulatedChecks {
+
+        private static final CommandResult SUCCESS = new CommandResult(0, "", "");
+        private static final Pattern SIZE_OPTION = Pattern.compile("--log-opt=max-size=([^\\s']*)");
+
+        private SimulatedChecks() {}
+
+        /**
+         * Returns the response to a validation command, or empty for any other command.
+         *
+         * @param daemon supplies the settings of the running engine, or empty if it is not running
+         */
+        static Optional<CommandResult> respond(Command command, Supplier<Optional<ObjectNode>> daemon) {
+            String line = command.line();
+            if (line.equals(HostSetup.COMMAND.line())
+                    || line.contains("apt install --download-only")
+                    || line.contains("--print-uris")) {
+                return Optional.of(SUCCESS);
+            } else if (line.equals(DaemonValidation.COMMAND.line())) {
+                String candidate = new String(command.input().orElseThrow(), StandardCharsets.UTF_8)
+                        .lines()
+                        .findFirst()
+                        .orElseThrow();
+                return Optional.of(validate(JsonValues.parseObject(candidate).orElseThrow()));
+            } else if (line.startsWith(ContainerCheck.COMMAND.line())) {
+                return Optional.of(daemon.get()
+                        .map(running -> startContainer(line, running))
+                        .orElse(failure("Cannot connect to the Docker daemon")));
+            }
+            return Optional.empty();
+        }
+
+        static CommandResult validate(ObjectNode daemon) {
+            List<String> unknown = daemon.propertyNames().stream()
+                    .filter(key -> !DaemonKeys.KNOWN.contains(key))
+                    .toList();
+            return unknown.isEmpty()
+                    ? SUCCESS
+                    : failure("the following directives don't match any configuration option: "
+                            + String.join(", ", unknown));
+        }
+
+        private static CommandResult startContainer(String line, ObjectNode daemon) {
+            Matcher option = SIZE_OPTION.matcher(line);
+            String size = option.find()
+                    ? option.group(1)
+                    : daemon.path("log-opts").path("max-size").asString("1");
+            return size.matches("(?i)\\d+(\\.\\d+)? ?[kmgtp]?i?b?")
+                    ? SUCCESS
+                    : failure("failed to initialize logging driver: invalid size: '" + size + "'");
+        }
+
+        private static CommandResult failure(String message) {
+            return new CommandResult(1, message + "\n", "");
         }
     }
 }

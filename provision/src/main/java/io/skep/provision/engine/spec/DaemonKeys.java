@@ -27,23 +27,15 @@ public final class DaemonKeys {
             userland-proxy-path userns-remap
             """.strip().split("\\s+"));
 
-    private static final Map<String, String> SHORT_FLAGS = Map.of(
-            "b",
-            "bridge",
-            "D",
-            "debug",
-            "G",
-            "group",
-            "g",
-            "graph",
-            "H",
-            "hosts",
-            "l",
-            "log-level",
-            "p",
-            "pidfile",
-            "s",
-            "storage-driver");
+    private static final Map<String, String> SHORT_FLAGS = Map.ofEntries(
+            Map.entry("b", "bridge"),
+            Map.entry("D", "debug"),
+            Map.entry("G", "group"),
+            Map.entry("g", "graph"),
+            Map.entry("H", "hosts"),
+            Map.entry("l", "log-level"),
+            Map.entry("p", "pidfile"),
+            Map.entry("s", "storage-driver"));
     private static final Map<String, String> IRREGULAR_FLAGS =
             Map.of("add-runtime", "runtimes", "insecure-registry", "insecure-registries");
     private static final Pattern CREDENTIAL =

@@ -1,7 +1,6 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -29,14 +28,9 @@ import java.util.Optional;
  * start the new one. Each user's engine has its own images and containers, so the step fails if the running engine has
  * containers or is in a swarm.
  */
-public record ChangeEngineUser(Address address, Entries spec) implements Step {
+public record ChangeEngineUser(Address address, Entries spec) implements StepOnHost {
 
     private static final String ROOT = "root";
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {

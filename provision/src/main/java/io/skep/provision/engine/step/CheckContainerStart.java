@@ -1,7 +1,6 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -21,15 +20,10 @@ import java.util.Optional;
  * @param address the swarm node, which must not accept tasks until the check passes. The step belongs to the node, so
  *     every apply repeats it until it succeeds.
  */
-public record CheckContainerStart(Address address) implements Step {
+public record CheckContainerStart(Address address) implements StepOnHost {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {

@@ -2,7 +2,6 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -24,15 +23,10 @@ public record ConfigureDrainedEngine(
         Entries spec,
         @JsonProperty("dropped") Entries removedSettings,
         @JsonProperty("renews") boolean renewCertificate)
-        implements Step {
+        implements StepOnHost {
 
     public ConfigureEngine configureStep() {
         return new ConfigureEngine(address, spec, removedSettings, renewCertificate);
-    }
-
-    @Override
-    public Address target() {
-        return configureStep().target();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
@@ -34,16 +33,11 @@ public record ConfigureEngine(
         Entries spec,
         @JsonProperty("dropped") Entries removedSettings,
         @JsonProperty("renews") boolean renewCertificate)
-        implements Step {
+        implements StepOnHost {
 
     /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries removedSettings) {
         this(address, spec, removedSettings, false);
-    }
-
-    @Override
-    public Address target() {
-        return address.host();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -41,16 +40,11 @@ public record InstallEngine(
         Entries spec,
         @JsonProperty("followedBy") String nodeAddress,
         @JsonProperty("former") String previousVersion)
-        implements Step {
+        implements StepOnHost {
 
     /** Creates a step with no swarm node after it and no version to roll back to. */
     public InstallEngine(Address address, Entries spec) {
         this(address, spec, "", "");
-    }
-
-    @Override
-    public Address target() {
-        return address.host();
     }
 
     @Override

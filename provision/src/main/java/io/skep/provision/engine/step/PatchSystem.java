@@ -2,7 +2,6 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -25,12 +24,7 @@ import java.nio.charset.StandardCharsets;
 public record PatchSystem(
         Address address,
         Entries spec,
-        @JsonProperty("first") boolean newEngine) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+        @JsonProperty("first") boolean newEngine) implements StepOnHost {
 
     @Override
     public String title() {

@@ -2,7 +2,6 @@ package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -16,7 +15,6 @@ import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.EngineStatusReader;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.installer.UploadedFile;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -32,15 +30,10 @@ import java.util.stream.Collectors;
  * Loads image archives into an engine that is missing some of their images. Each archive is uploaded, loaded and then
  * deleted from the host.
  */
-public record PreloadImages(Address address, Entries spec) implements Step {
+public record PreloadImages(Address address, Entries spec) implements StepOnHost {
 
     private static final String REMOTE_DIRECTORY = "/var/lib/skep/archives";
     private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(30);
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {
@@ -67,8 +60,8 @@ public record PreloadImages(Address address, Entries spec) implements Step {
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
         ReadOnlyConnection snapshot =
-                host.connection().prefetch(List.of(EngineStatusReader.COMMAND, PresentImages.COMMAND), List.of());
-        EngineStatus status = EngineStatusReader.read(snapshot);
+                host.connection().prefetch(List.of(EngineStatus.COMMAND, PresentImages.COMMAND), List.of());
+        EngineStatus status = EngineStatus.read(snapshot);
         PresentImages before = PresentImages.read(snapshot, status);
         if (before.containsAll(host.connection(), file)) {
             return;

@@ -1,7 +1,6 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -23,14 +22,9 @@ import java.util.TreeMap;
  * would otherwise start without its containers, images and volumes. The packages stay installed, and their holds are
  * released.
  */
-public record UnconfigureEngine(Address address, Entries spec) implements Step {
+public record UnconfigureEngine(Address address, Entries spec) implements StepOnHost {
 
     private static final Set<String> STORAGE_ATTRIBUTES = Set.of("data_root", "storage_driver", "storage_opts");
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
 
     @Override
     public String title() {

@@ -1,7 +1,6 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -18,12 +17,7 @@ import java.util.Optional;
  * Uninstalls an engine and its package repository from a host that is not destroyed. Images, containers and volumes are
  * left on disk.
  */
-public record UninstallEngine(Address address, Entries spec) implements Step {
-    @Override
-    public Address target() {
-        return address.host();
-    }
-
+public record UninstallEngine(Address address, Entries spec) implements StepOnHost {
     @Override
     public String title() {
         return "Uninstall Docker Engine on " + address.label();

@@ -1,7 +1,6 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -15,12 +14,7 @@ import java.util.SortedSet;
  * @param spec only the {@code users} attribute of the engine's spec
  * @param before only the {@code users} attribute of the observed state
  */
-public record UpdateDockerGroup(Address address, Entries spec, Entries before) implements Step {
-
-    @Override
-    public Address target() {
-        return address.host();
-    }
+public record UpdateDockerGroup(Address address, Entries spec, Entries before) implements StepOnHost {
 
     @Override
     public String title() {

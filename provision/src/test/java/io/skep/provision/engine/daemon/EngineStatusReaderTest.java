@@ -20,7 +20,7 @@ class EngineStatusReaderTest {
 
     @Test
     void parses_the_status_of_a_running_engine() {
-        EngineStatus status = EngineStatusReader.parse(RUNNING);
+        EngineStatus status = EngineStatus.parse(RUNNING);
 
         assertThat(status)
                 .isEqualTo(new EngineStatus(
@@ -45,13 +45,12 @@ class EngineStatusReaderTest {
 
     @Test
     void empty_output_means_not_installed() {
-        assertThat(EngineStatusReader.parse("")).isEqualTo(new EngineStatus(false, "", false, false, Optional.empty()));
+        assertThat(EngineStatus.parse("")).isEqualTo(new EngineStatus(false, "", false, false, Optional.empty()));
     }
 
     @Test
     void unresponsive_engine_still_counts_as_installed() {
-        EngineStatus status =
-                EngineStatusReader.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
+        EngineStatus status = EngineStatus.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
 
         assertThat(status.installed()).isTrue();
         assertThat(status.binaryVersion()).isEqualTo("28.5.2");
@@ -61,19 +60,19 @@ class EngineStatusReaderTest {
 
     @Test
     void engine_without_runc_is_not_operational() {
-        assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).isOperational())
+        assertThat(EngineStatus.parse(RUNNING.replace("runc", "crun")).isOperational())
                 .isFalse();
     }
 
     @Test
     void does_not_query_a_stopped_engine_because_that_would_start_it() {
-        assertThat(EngineStatusReader.COMMAND.mutates()).isFalse();
-        assertThat(EngineStatusReader.COMMAND.line().lines())
+        assertThat(EngineStatus.COMMAND.mutates()).isFalse();
+        assertThat(EngineStatus.COMMAND.line().lines())
                 .containsSubsequence(
                         "sh -c 'command -v dockerd > /dev/null || exit 0",
                         "if [ ! -d /run/systemd/system ] || [ -e /etc/docker/skep-rootless ] || systemctl is-active --quiet docker; then",
                         "fi");
-        assertThat(EngineStatusReader.COMMAND.line()).contains("[ ! -e /var/lib/skep/engine-before ] || echo pending");
+        assertThat(EngineStatus.COMMAND.line()).contains("[ ! -e /var/lib/skep/engine-before ] || echo pending");
     }
 
     @ParameterizedTest
@@ -94,7 +93,7 @@ class EngineStatusReaderTest {
 
     @Test
     void an_info_that_timed_out_with_empty_values_is_no_running_engine() {
-        EngineStatus status = EngineStatusReader.parse("""
+        EngineStatus status = EngineStatus.parse("""
                 installed Docker version 28.5.2, build x
                 version {"Version":"28.5.2","ApiVersion":"1.51"}
                 info {"driver":"","status":null,"root":"","containers":0,"images":0,"swarm":""}

@@ -38,7 +38,7 @@ public final class FakeEngineHost {
 
     public FakeEngineHost() {
         host.stub("os-release", 0, FACTS.formatted("systemd"));
-        host.stub(EngineStatusReader.COMMAND.line(), () -> new CommandResult(0, statusOutput(), ""));
+        host.stub(EngineStatus.COMMAND.line(), () -> new CommandResult(0, statusOutput(), ""));
         host.stub(EngineService.JOURNAL.line(), () -> new CommandResult(0, journal, ""));
         host.stub("apt-cache madison", 0, " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n");
         host.stub("apt install", () -> {

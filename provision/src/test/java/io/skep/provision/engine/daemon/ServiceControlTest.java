@@ -91,7 +91,7 @@ class ServiceControlTest {
                 Entries.of(Map.of("http", Values.text("http://proxy:3128"))))));
 
         Entries observed = ServiceDropIn.parse(
-                ServiceExports.render(ServiceDropIn.variables(EngineSpec.of(spec))), Set.of("ONE", "TWO"));
+                EnvironmentFile.renderExports(ServiceDropIn.variables(EngineSpec.of(spec))), Set.of("ONE", "TWO"));
 
         assertThat(observed.get("environment")).isEqualTo(spec.get("environment"));
         assertThat(Values.textOf(Values.entriesOf(observed, "proxy"), "http")).hasValue("http://proxy:3128");

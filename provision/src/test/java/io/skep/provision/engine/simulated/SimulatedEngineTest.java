@@ -10,7 +10,6 @@ import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.daemon.EngineStatusReader;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.debian.DebianPackages;
@@ -38,7 +37,7 @@ class SimulatedEngineTest {
     }
 
     private EngineStatus status() {
-        return EngineStatusReader.parse(run(EngineStatusReader.COMMAND).stdout());
+        return EngineStatus.parse(run(EngineStatus.COMMAND).stdout());
     }
 
     private CommandResult install(String version) {
@@ -46,7 +45,7 @@ class SimulatedEngineTest {
         String listing = run(packages.listVersions()).stdout();
         return run(packages.install(
                 packages.parseVersions(listing).stream()
-                        .filter(available -> packages.matches(version, available))
+                        .filter(available -> packages.satisfies(version, available))
                         .findFirst(),
                 listing));
     }
@@ -121,7 +120,11 @@ class SimulatedEngineTest {
                 "source", Values.text(source), "archive", archive, "script", archive, "version", Values.text("28.5")));
         EngineInstaller installer =
                 EngineSources.find(DEBIAN, EngineSpec.of(spec)).orElseThrow();
-        assertThat(run(installer.checkUpToDate()).isSuccess()).isFalse();
+        assertThat(run(installer instanceof EngineInstaller.FromFile file
+                                ? file.checkUpToDate()
+                                : installer.checkOrigin())
+                        .isSuccess())
+                .isFalse();
         assertThat(run(installer.prepare(DEBIAN, false)).isSuccess()).isTrue();
 
         String listing = run(installer.listVersions()).stdout();
@@ -132,7 +135,11 @@ class SimulatedEngineTest {
 
         assertThat(status().daemon().map(EngineStatus.Running::version)).contains("28.5.2+dfsg1");
         assertThat(run(installer.checkOrigin()).isSuccess()).isTrue();
-        assertThat(run(installer.checkUpToDate()).isSuccess()).isTrue();
+        assertThat(run(installer instanceof EngineInstaller.FromFile file
+                                ? file.checkUpToDate()
+                                : installer.checkOrigin())
+                        .isSuccess())
+                .isTrue();
         assertThat(EngineSource.values())
                 .filteredOn(other -> !other.keyword().equals(source))
                 .flatExtracting(other -> EngineSources.find(DEBIAN, EngineSpec.of(spec), other).stream()

@@ -229,8 +229,8 @@ class OtherSystemsTest {
         String listing = host.query(installer.listVersions()).stdout();
         Optional<String> newest = installer.parseVersions(listing).stream().findFirst();
 
-        CommandResult result =
-                host.runDetached("download", installer.download(newest, listing).orElseThrow(), _ -> {});
+        CommandResult result = host.runDetached(
+                "download", ((EngineInstaller.Downloadable) installer).download(newest, listing), _ -> {});
 
         assertThat(result.isSuccess()).as(result.stdout()).isTrue();
         assertThat(result.stdout()).contains("28.5");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
@@ -45,7 +46,7 @@ class KernelModulesTest {
                 .stub("kernel-modules-extra", 1, "No match for argument\n");
         FakeHostContext context = new FakeHostContext(root).withHost("a", host);
 
-        assertThatThrownBy(() -> new InstallEngine(Address.of("engine", "a"), EngineSpec.NONE).run(context))
+        assertThatThrownBy(() -> new InstallEngine(Address.of("engine", "a"), Entries.NONE).run(context))
                 .hasMessageContainingAll("kernel-modules-extra-6.12", "No match for argument")
                 .satisfies(
                         failure -> assertThat(NextStep.of(failure)).asString().contains("Reboot"));

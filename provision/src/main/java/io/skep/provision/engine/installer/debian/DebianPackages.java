@@ -94,7 +94,7 @@ public final class DebianPackages
 
     @Override
     public List<String> parseVersions(String listing) {
-        return AptMadison.parseVersions(listing).getOrDefault(ENGINE_PACKAGE, List.of());
+        return AptPackages.parseMadison(listing).getOrDefault(ENGINE_PACKAGE, List.of());
     }
 
     @Override
@@ -109,11 +109,11 @@ public final class DebianPackages
 
     @Override
     public Command listDownloads(Optional<String> version, String listing) {
-        return AptDownloads.list(packageSpecs(version, listing));
+        return AptPackages.listDownloads(packageSpecs(version, listing));
     }
 
     private static List<String> packageSpecs(Optional<String> version, String listing) {
-        SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
+        SortedMap<String, List<String>> available = AptPackages.parseMadison(listing);
         List<String> specs = new ArrayList<>();
         specs.add(ENGINE_PACKAGE + version.map(exact -> "=" + exact).orElse(""));
         if (available.containsKey(CLI_PACKAGE)) {

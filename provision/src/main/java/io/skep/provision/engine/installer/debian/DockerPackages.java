@@ -53,13 +53,14 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command checkDns() {
-        return Command.readOnly("sh", "-c", RepositoryScript.dnsCheck(repository.url()))
+        return Command.readOnly("sh", "-c", AptRepository.dnsCheck(repository.url()))
                 .withTimeout(Duration.ofSeconds(40));
     }
 
     @Override
     public Command prepare(HostFacts facts, boolean forceUpdate) {
-        return AptScript.of(PackageScript.waitForCloudInit(facts) + RepositoryScript.of(repository, forceUpdate));
+        return AptScript.of(
+                PackageScript.waitForCloudInit(facts) + AptRepository.prepareScript(repository, forceUpdate));
     }
 
     @Override
@@ -69,7 +70,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public List<String> parseVersions(String listing) {
-        return AptMadison.parseVersions(listing).getOrDefault(ENGINE_PACKAGE, List.of());
+        return AptPackages.parseMadison(listing).getOrDefault(ENGINE_PACKAGE, List.of());
     }
 
     /**
@@ -93,11 +94,11 @@ public record DockerPackages(DockerRepository docker, AptRepository repository)
 
     @Override
     public Command listDownloads(Optional<String> version, String listing) {
-        return AptDownloads.list(packageSpecs(version, listing));
+        return AptPackages.listDownloads(packageSpecs(version, listing));
     }
 
     private static List<String> packageSpecs(Optional<String> version, String listing) {
-        SortedMap<String, List<String>> available = AptMadison.parseVersions(listing);
+        SortedMap<String, List<String>> available = AptPackages.parseMadison(listing);
         Optional<String> engine = version.or(
                 () -> available.getOrDefault(ENGINE_PACKAGE, List.of()).stream().findFirst());
         List<String> specs = new ArrayList<>();

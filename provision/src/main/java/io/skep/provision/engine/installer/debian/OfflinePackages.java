@@ -77,7 +77,7 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
 
     @Override
     public List<String> rollbackVersions(String listing) {
-        SortedMap<String, List<String>> versionsByPackage = AptMadison.parseVersions(listing);
+        SortedMap<String, List<String>> versionsByPackage = AptPackages.parseMadison(listing);
         return Stream.of(DOCKER_CE, "docker.io")
                 .flatMap(engine -> versionsByPackage.getOrDefault(engine, List.of()).stream())
                 .toList();
@@ -94,7 +94,7 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
                 version.or(() -> parseVersions(listing).stream().findFirst());
         String directory = directoryContaining(exact.orElse(""), listing);
         String available = filterByDirectory(directory, listing);
-        Command installation = AptMadison.parseVersions(available).containsKey(DOCKER_CE)
+        Command installation = AptPackages.parseMadison(available).containsKey(DOCKER_CE)
                 ? DockerPackages.installCommand(exact, available)
                 : new DebianPackages().install(exact, available);
         return installation

@@ -18,7 +18,7 @@ class AptMadisonTest {
                  docker.io | 26.1.5+dfsg1-9 | http://deb.debian.org/debian trixie/main Sources
                 """;
 
-        assertThat(AptMadison.parseVersions(output))
+        assertThat(AptPackages.parseMadison(output))
                 .isEqualTo(Map.of(
                         "docker.io",
                         List.of("26.1.5+dfsg1-9+b11", "20.10.24+dfsg1-1+deb12u1"),
@@ -28,8 +28,8 @@ class AptMadisonTest {
 
     @Test
     void returns_no_versions_if_no_package_is_listed() {
-        assertThat(AptMadison.parseVersions("")).isEmpty();
-        assertThat(AptMadison.parseVersions("N: Unable to locate package docker.io\n"))
+        assertThat(AptPackages.parseMadison("")).isEmpty();
+        assertThat(AptPackages.parseMadison("N: Unable to locate package docker.io\n"))
                 .isEmpty();
     }
 }

@@ -100,7 +100,8 @@ class AptScriptTest {
         shell.stub("timeout", "echo 100.25 0 > uptime.new; mv uptime.new uptime");
         Files.writeString(directory.resolve("uptime"), "99.05 0\n");
 
-        Result result = shell.run(AptDownloads.list(List.of("docker.io")).line().replace("/proc/uptime", "uptime"));
+        Result result =
+                shell.run(AptPackages.listDownloads(List.of("docker.io")).line().replace("/proc/uptime", "uptime"));
 
         assertThat(result.output()).endsWith("mirror 0 1200\n");
     }

@@ -48,7 +48,7 @@ class DebianPackagesTest {
         "5:28.5.2-1, 5:28.5.2-1, true",
     })
     void matches_a_version_by_prefix(String requested, String version, boolean expected) {
-        assertThat(packages.matches(requested, version)).isEqualTo(expected);
+        assertThat(packages.satisfies(requested, version)).isEqualTo(expected);
     }
 
     @Test

@@ -96,7 +96,7 @@ class DockerPackagesTest {
         "~>28.5.10, 5:28.5.9-1~debian.12~bookworm, false",
     })
     void matches_a_version_by_prefix_or_range(String requested, String version, boolean expected) {
-        assertThat(packages.matches(requested, version)).isEqualTo(expected);
+        assertThat(packages.satisfies(requested, version)).isEqualTo(expected);
     }
 
     @Test

@@ -105,7 +105,7 @@ class RpmPackagesTest {
                 new DockerRepository("test", "https://mirror.example.org/fedora/", "0123 4567".repeat(5));
         HostFacts system = facts("fedora", "43", "dnf");
         EngineInstaller installer = RpmPackages.dockerInstallers(mirror).stream()
-                .filter(candidate -> candidate.matches(system))
+                .filter(candidate -> candidate.supports(system))
                 .findFirst()
                 .orElseThrow();
 
