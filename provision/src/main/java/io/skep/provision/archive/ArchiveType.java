@@ -47,7 +47,7 @@ public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
 
     @Override
     public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
-        Values.textOf(spec, "file").ifPresent(emptyArchive);
+        ArchiveSpec.of(spec).file().ifPresent(emptyArchive);
         return spec.with("build", Value.NOTHING);
     }
 

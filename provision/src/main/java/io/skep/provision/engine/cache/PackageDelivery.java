@@ -83,7 +83,7 @@ public final class PackageDelivery {
     /**
      * Delivers the packages, or does nothing if the host is better off with its mirror.
      *
-     * @param listDownloads see {@link io.skep.provision.engine.installer.EngineInstaller#listDownloads}
+     * @param listDownloads see {@link io.skep.provision.engine.installer.EngineInstaller.Cacheable#listDownloads}
      */
     public static void deliver(EngineHost host, Command listDownloads, HostDownload download)
             throws RemoteException, InterruptedException {
@@ -249,7 +249,7 @@ public final class PackageDelivery {
 
     /**
      * The packages that a host still has to download, as {@link
-     * io.skep.provision.engine.installer.EngineInstaller#listDownloads} reports them.
+     * io.skep.provision.engine.installer.EngineInstaller.Cacheable#listDownloads} reports them.
      *
      * @param directory where the package manager looks for downloaded packages, with a trailing slash
      * @param files the packages, largest first

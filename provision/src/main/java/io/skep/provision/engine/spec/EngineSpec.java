@@ -40,6 +40,7 @@ public record EngineSpec(
         Reboot reboot,
         Optional<String> storageDriver,
         Optional<String> dataRoot,
+        Optional<String> logDriver,
         Entries environment,
         @Named("environment") SortedMap<String, String> variables,
         Proxy proxy,

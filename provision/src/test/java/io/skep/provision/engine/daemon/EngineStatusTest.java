@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class EngineStatusReaderTest {
+class EngineStatusTest {
 
     private static final String RUNNING = """
             installed Docker version 26.1.5+dfsg1, build a72d7cd
