@@ -1,12 +1,11 @@
 package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.CloudAccount;
-import io.skep.drivers.support.IdempotentCreate.ApiCall;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,17 +18,17 @@ import tools.jackson.databind.JsonNode;
 final class DigitalOceanAccountCheck {
 
     private final DigitalOceanClient client;
-    private final Entries settings;
+    private final DropletSettings settings;
     private final List<String> warnings = new ArrayList<>();
 
-    DigitalOceanAccountCheck(DigitalOceanClient client, Entries settings) {
+    DigitalOceanAccountCheck(DigitalOceanClient client, DropletSettings settings) {
         this.client = client;
         this.settings = settings;
     }
 
     CloudAccount run() throws RemoteException, InterruptedException {
         String description = checkAccount();
-        Optional<String> region = Values.textOf(settings, "region");
+        Optional<String> region = Optional.of(settings.region()).filter(slug -> !slug.isEmpty());
         if (region.isPresent()) {
             lookUp("region", region.get(), "regions", "/regions", "doctl compute region list");
         }
@@ -64,13 +63,13 @@ final class DigitalOceanAccountCheck {
     }
 
     private Optional<JsonNode> checkSize(Optional<String> region) throws RemoteException, InterruptedException {
-        Optional<String> slug = Values.textOf(settings, "size");
+        String slug = settings.size();
         if (slug.isEmpty()) {
             return Optional.empty();
         }
-        Optional<JsonNode> size = lookUp("size", slug.get(), "sizes", "/sizes", "doctl compute size list");
+        Optional<JsonNode> size = lookUp("size", slug, "sizes", "/sizes", "doctl compute size list");
         if (size.isPresent() && region.isPresent() && !regionsOf(size.get()).contains(region.get())) {
-            throw new UserError("size: DigitalOcean does not offer \"" + slug.get() + "\" in " + region.get()
+            throw new UserError("size: DigitalOcean does not offer \"" + slug + "\" in " + region.get()
                     + ". Choose another size, or one of its regions: " + String.join(", ", regionsOf(size.get()))
                     + ".");
         }
@@ -79,38 +78,38 @@ final class DigitalOceanAccountCheck {
 
     private void checkImage(Optional<String> region, Optional<JsonNode> size)
             throws RemoteException, InterruptedException {
-        Optional<String> name = Values.textOf(settings, "image");
+        String name = settings.image();
         if (name.isEmpty()) {
             return;
         }
         Optional<Optional<JsonNode>> response =
-                ifAllowed("image", "image", () -> client.find("/images/" + encode(name.get())));
+                ifAllowed("image", "image", () -> client.find("/images/" + encode(name)));
         if (response.isEmpty()) {
             return;
         }
         if (response.get().isEmpty()) {
             throw unknown(
                     "image",
-                    name.get(),
+                    name,
                     client.list("/images?type=distribution", "images"),
                     "doctl compute image list --public");
         }
         JsonNode image = response.get().get().path("image");
         int needed = image.path("min_disk_size").asInt(0);
         if (size.isPresent() && size.get().path("disk").asInt(needed) < needed) {
-            throw new UserError("size: image \"" + name.get() + "\" needs a disk of " + needed + " GB, and \""
+            throw new UserError("size: image \"" + name + "\" needs a disk of " + needed + " GB, and \""
                     + size.get().path("slug").asString("") + "\" has "
                     + size.get().path("disk").asInt(0) + " GB. Choose a larger size.");
         }
         if (region.isPresent() && !regionsOf(image).contains(region.get())) {
-            throw new UserError("image: \"" + name.get() + "\" is not available in " + region.get()
+            throw new UserError("image: \"" + name + "\" is not available in " + region.get()
                     + ". Transfer it there, or choose one of its regions: " + String.join(", ", regionsOf(image))
                     + ".");
         }
     }
 
     private void checkVpc(Optional<String> region) throws RemoteException, InterruptedException {
-        Optional<String> id = Values.textOf(settings, "vpc");
+        Optional<String> id = settings.vpc();
         if (id.isEmpty()) {
             return;
         }
@@ -135,7 +134,7 @@ final class DigitalOceanAccountCheck {
         if (keys.isEmpty()) {
             return;
         }
-        for (String wanted : Values.textsOf(settings, "ssh_keys")) {
+        for (String wanted : settings.sshKeys()) {
             if (keys.get().stream()
                     .flatMap(key -> Stream.of(key.path("id"), key.path("fingerprint")))
                     .noneMatch(value -> value.asString("").equalsIgnoreCase(wanted))) {
@@ -165,7 +164,7 @@ final class DigitalOceanAccountCheck {
             throws RemoteException, InterruptedException {
         try {
             return Optional.of(read.call());
-        } catch (DigitalOceanApiException e) {
+        } catch (ApiException e) {
             if (e.status() == 401) {
                 throw new UserError(e.getMessage() + ".");
             }

@@ -1,35 +1,29 @@
 package io.skep.drivers.digitalocean;
 
-import io.skep.drivers.support.IdempotentCreate;
-import io.skep.drivers.support.IdempotentCreate.ApiCall;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.JsonClient;
+import io.skep.drivers.support.JsonClient.Channel;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.Backoff;
-import java.io.IOException;
+import io.skep.plans.retry.RetryPolicy;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A client for one DigitalOcean account, authenticated with the token from the environment. Thread-safe. */
-record DigitalOceanClient(
-        Map<String, String> environment,
-        HttpTransport transport,
-        DigitalOceanPacing pacing,
-        Consumer<String> progress) {
+record DigitalOceanClient(Map<String, String> environment, Channel channel) implements JsonClient {
+    /** DigitalOcean allows 250. The rest is left for other users of the token. */
+    static final int REQUESTS_PER_MINUTE = 240;
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final RetryPolicy VISIBILITY =
+            RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
+
     private static final int PAGE_SIZE = 200;
 
     Optional<String> token() {
@@ -50,80 +44,16 @@ record DigitalOceanClient(
      * lost response this waits for the resource to appear before it lets the caller try again.
      */
     <T> T findOrCreate(ApiCall<Optional<T>> find, ApiCall<T> create) throws RemoteException, InterruptedException {
-        return IdempotentCreate.findOrCreate(find, () -> {
-            try {
-                return create.call();
-            } catch (RemoteException e) {
-                if (!e.open() || (e instanceof DigitalOceanApiException rejected && rejected.status() == 429)) {
-                    throw e;
-                }
-                return awaitVisible(find).orElseThrow(() -> e);
-            }
-        });
+        return channel.waiting().findOrCreate(VISIBILITY, find, create);
     }
 
     /** Returns a resource that reads may not show yet, or empty if it does not appear soon. */
     <T> Optional<T> awaitVisible(ApiCall<Optional<T>> find) throws RemoteException, InterruptedException {
-        Backoff backoff = pacing.forVisibility();
-        Optional<T> found = find.call();
-        while (found.isEmpty() && backoff.awaitNext()) {
-            found = find.call();
-        }
-        return found;
+        return channel.waiting().poll(VISIBILITY, find);
     }
 
-    JsonNode get(String path) throws RemoteException, InterruptedException {
-        return send("GET", path, null);
-    }
-
-    JsonNode post(String path, Object body) throws RemoteException, InterruptedException {
-        return send("POST", path, body);
-    }
-
-    JsonNode put(String path, Object body) throws RemoteException, InterruptedException {
-        return send("PUT", path, body);
-    }
-
-    /** Deletes a resource. Succeeds if it is already gone. */
-    void delete(String path) throws RemoteException, InterruptedException {
-        try {
-            send("DELETE", path, null);
-        } catch (DigitalOceanApiException e) {
-            if (e.status() != 404) {
-                throw e;
-            }
-        }
-    }
-
-    /** Returns the resource at a path, or empty if the API responds with 404. */
-    Optional<JsonNode> find(String path) throws RemoteException, InterruptedException {
-        try {
-            return Optional.of(get(path));
-        } catch (DigitalOceanApiException e) {
-            if (e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    /** Returns the items from all pages of a list. */
-    List<JsonNode> list(String path, String field) throws RemoteException, InterruptedException {
-        List<JsonNode> items = new ArrayList<>();
-        for (int page = 1; ; page++) {
-            JsonNode response =
-                    get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE + "&page=" + page);
-            if (!response.path(field).isArray()) {
-                throw new RemoteException("DigitalOcean's response to " + path + " has no " + field + " list", false);
-            }
-            response.path(field).forEach(items::add);
-            if (response.path("links").path("pages").path("next").asString("").isEmpty()) {
-                return items;
-            }
-        }
-    }
-
-    private JsonNode send(String method, String path, @Nullable Object body)
+    @Override
+    public HttpResponse<byte[]> exchange(String method, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
         String token = token().orElseThrow(() -> new UserError(
                 "The digitalocean driver requires DIGITALOCEAN_TOKEN, which is not set. Create a token under API"
@@ -135,42 +65,15 @@ record DigitalOceanClient(
         }
         String url = environment.getOrDefault("DIGITALOCEAN_API_URL", "https://api.digitalocean.com");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v2" + path))
-                .timeout(REQUEST_TIMEOUT)
                 .header("Authorization", "Bearer " + token)
-                .header("Content-Type", "application/json")
-                .method(
-                        method,
-                        body == null
-                                ? BodyPublishers.noBody()
-                                : BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body)));
-        String requestLine = method + " " + path.replaceAll("\\?.*", "");
-        HttpResponse<byte[]> response;
-        try {
-            response = pacing.budget().send(transport, request.build(), progress);
-        } catch (IOException e) {
-            throw new RemoteException("DigitalOcean did not respond to " + requestLine + ": " + e.getMessage(), true);
-        }
-        return parseResponse(response, requestLine);
+                .header("Content-Type", "application/json");
+        return channel.send(request, method, path, body);
     }
 
-    private JsonNode parseResponse(HttpResponse<byte[]> response, String requestLine) throws DigitalOceanApiException {
-        JsonNode content;
-        try {
-            content = response.body().length == 0
-                    ? JsonMapper.shared().createObjectNode()
-                    : JsonMapper.shared().readTree(response.body());
-        } catch (JacksonException e) {
-            throw new DigitalOceanApiException(
-                    Math.max(response.statusCode(), 500),
-                    "",
-                    "The response to " + requestLine + " is not JSON, so it did not come from the DigitalOcean API");
-        }
-        int status = response.statusCode();
-        if (status < 300) {
-            return content;
-        }
+    @Override
+    public RemoteException rejection(String requestLine, int status, JsonNode content) {
         String apiMessage = content.path("message").asString("no reason given");
-        throw new DigitalOceanApiException(
+        return new ApiException(
                 status,
                 apiMessage,
                 switch (status) {
@@ -182,5 +85,17 @@ record DigitalOceanClient(
                         "DigitalOcean is rate limiting this account: " + apiMessage + ". Run the command again later";
                     default -> "DigitalOcean rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
                 });
+    }
+
+    @Override
+    public String firstPage(String path) {
+        return JsonClient.page(path, PAGE_SIZE, 1);
+    }
+
+    @Override
+    public Optional<String> nextPage(String path, String field, JsonNode page, int number) {
+        return page.at("/links/pages/next").asString("").isEmpty()
+                ? Optional.empty()
+                : Optional.of(JsonClient.page(path, PAGE_SIZE, number + 1));
     }
 }

@@ -10,18 +10,20 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.JsonClient.Channel;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
+import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +42,7 @@ import java.util.Set;
 public final class DigitalOceanDriver implements Driver, PowerControl, ExternalHosts {
 
     private final Map<String, String> environment;
-    private final HttpTransport transport;
-    private final DigitalOceanPacing pacing;
+    private final Channel channel;
 
     /** Creates a driver that reads its token from the environment. */
     public DigitalOceanDriver() {
@@ -54,8 +55,9 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
             InstantSource clock,
             RetryPolicy.Sleeper sleeper) {
         this.environment = Map.copyOf(environment);
-        this.transport = transport;
-        this.pacing = DigitalOceanPacing.on(clock, sleeper);
+        RequestBudget budget = new RequestBudget(
+                "DigitalOcean", DigitalOceanClient.REQUESTS_PER_MINUTE, Duration.ofMinutes(1), clock, sleeper);
+        this.channel = new Channel("DigitalOcean", transport, budget, new Waiting(clock, sleeper), _ -> {});
     }
 
     @Override
@@ -85,12 +87,12 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
 
     @Override
     public List<String> problems(Entries settings) {
-        return DropletSettings.validate(settings);
+        return DropletSettings.of(settings).problems(settings);
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return droplets(site).find(tag).map(droplet -> toFound(site, droplet));
+        return droplets(site).find(tag).map(droplet -> toFound(site, site.settings(), droplet));
     }
 
     @Override
@@ -109,26 +111,22 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
         requireToken(site);
         List<Tagged> hosts = new ArrayList<>();
         for (Droplet droplet : droplets(site).listAll()) {
+            Entries known = droplet.isRunning() && droplet.address("public").isEmpty()
+                    ? CloudAccess.PRIVATE_ONLY
+                    : Entries.NONE;
             DropletTags.parseHostTag(droplet.tags())
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
-                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, droplet))));
+                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, known, droplet))));
         }
         return hosts;
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        DropletSettings settings = new DropletSettings(site.settings());
+        DropletSettings settings = DropletSettings.of(site.settings());
         Optional<Droplet> existing = droplets(site).find(tag);
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError(
-                    "The SSH key for host " + tag.name() + " is missing from "
-                            + loginKey(site).file()
-                            + ", and a Droplet's key can only be set at creation.",
-                    NextStep.manual(
-                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
-                                    + " recreate the host with `skep apply -replace='" + tag.address()
-                                    + "'`."));
+            throw CloudAccess.missingKey(tag, loginKey(site), ", and a Droplet's key can only be set at creation");
         }
         if (DropletTags.of(tag).length() > DropletSettings.MAX_TAG_LENGTH) {
             throw new UserError("The tag that identifies host " + tag.name() + " would be longer than the "
@@ -145,23 +143,22 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
             ensureTag(site, DropletTags.of(tag.owner()));
             firewalls.ensureShared(tag.owner());
             ensureTag(site, DropletTags.of(tag));
-            firewalls.ensureForHost(tag, settings.inboundRules());
+            firewalls.ensureForHost(tag, settings.openings());
             if (existing.isEmpty()) {
                 registeredKey = new DropletLoginKeys(client(site)).register(tag.owner(), publicKey);
-                if (registeredKey.isEmpty()
-                        && Values.textsOf(site.settings(), "ssh_keys").isEmpty()) {
+                if (registeredKey.isEmpty() && settings.sshKeys().isEmpty()) {
                     site.say(
                             "The token may not register SSH keys, so DigitalOcean emails a root password. The first boot removes it.");
                 }
             }
         }
-        return toFound(site, droplets(site).ensure(new DropletRequest(tag, settings, publicKey), registeredKey));
+        return toFound(site, site.settings(), droplets(site).ensure(tag, publicKey, registeredKey));
     }
 
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
         requireToken(site);
-        return Optional.of(new DigitalOceanAccountCheck(client(site), site.settings()).run());
+        return Optional.of(new DigitalOceanAccountCheck(client(site), DropletSettings.known(site.settings())).run());
     }
 
     private void requireToken(Site site) throws DriverUnavailableException {
@@ -185,7 +182,11 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
 
     @Override
     public Driver withEnvironment(Map<String, String> variables) {
-        return new DigitalOceanDriver(variables, transport, pacing.clock(), pacing.sleeper());
+        return new DigitalOceanDriver(
+                variables,
+                channel.transport(),
+                channel.waiting().clock(),
+                channel.waiting().sleeper());
     }
 
     @Override
@@ -214,7 +215,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
         Optional<String> keyId = keyPair.map(DigitalOceanDriver::numeric);
         droplets(site).delete(numeric(id));
         if (keyId.isPresent()) {
-            new DropletLoginKeys(client(site)).delete(keyId.get());
+            client(site).delete(DropletLoginKeys.PATH + "/" + keyId.get());
         }
     }
 
@@ -280,30 +281,22 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
         return client(site).find("/tags/" + name).isPresent();
     }
 
-    private static Found toFound(Site site, Droplet droplet) {
-        Optional<Endpoint> endpoint = droplet.address("public")
-                .filter(address -> droplet.isRunning())
+    private static Found toFound(Site site, Entries known, Droplet droplet) {
+        DropletSettings settings = DropletSettings.of(known);
+        Optional<Endpoint> endpoint = droplet.address(settings.usesPrivateAddress() ? "private" : "public")
+                .filter(_ -> droplet.isRunning())
                 .flatMap(address -> DropletTags.parseHostKey(droplet.tags())
-                        .map(hostKey -> new Endpoint(
-                                address,
-                                22,
-                                new DropletSettings(site.settings()).user(),
-                                Optional.of(loginKey(site).file().toAbsolutePath()),
-                                new HostTrust.PublicKey(hostKey))));
-        return new Found(
-                droplet.id(),
-                endpoint.isPresent() && loginKey(site).exists(),
-                endpoint,
-                endpoint.isPresent() ? droplet.address("private") : Optional.empty(),
-                droplet.observedSettings(new DropletSettings(site.settings())));
+                        .map(hostKey -> settings.sshEndpoint(site, address, settings.user(), loginKey(site), hostKey)));
+        return CloudAccess.found(
+                droplet.id(), endpoint, loginKey(site), droplet.address("private"), droplet.observedSettings(settings));
     }
 
     private DigitalOceanClient client(Site site) {
-        return new DigitalOceanClient(environment, transport, pacing, site::say);
+        return new DigitalOceanClient(environment, channel.reportingTo(site));
     }
 
     private Droplets droplets(Site site) {
-        return new Droplets(client(site));
+        return new Droplets(client(site), DropletSettings.of(site.settings()));
     }
 
     private static LoginKey loginKey(Site site) {

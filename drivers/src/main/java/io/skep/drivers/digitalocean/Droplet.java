@@ -1,5 +1,6 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.drivers.support.CloudAccess;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -62,6 +63,6 @@ record Droplet(JsonNode json) {
         if (!image.isEmpty()) {
             settings.put("image", Values.text(image));
         }
-        return new Entries(settings);
+        return new Entries(settings).overlaidWith(configured.publicAddress() ? Entries.NONE : CloudAccess.PRIVATE_ONLY);
     }
 }

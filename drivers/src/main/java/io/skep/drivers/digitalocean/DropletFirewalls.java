@@ -1,7 +1,8 @@
 package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.HostTag;
-import io.skep.drivers.digitalocean.DropletSettings.InboundRule;
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudAccess.Opening;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
@@ -21,18 +22,13 @@ record DropletFirewalls(DigitalOceanClient client) {
 
     void ensureShared(Ownership owner) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(owner);
-        Map<String, Object> members = Map.of("tags", List.of(tag));
+
         Map<String, Object> anywhere = Map.of("addresses", ALL_ADDRESSES);
         createIfMissing(
                 Map.of(
                         "name", firewallName(owner.topology()),
                         "tags", List.of(tag),
-                        "inbound_rules",
-                                List.of(
-                                        rule("tcp", "2377", "sources", members),
-                                        rule("tcp", "7946", "sources", members),
-                                        rule("udp", "7946", "sources", members),
-                                        rule("udp", "4789", "sources", members)),
+                        "inbound_rules", inbound(owner, CloudAccess.SWARM),
                         "outbound_rules",
                                 List.of(
                                         rule("tcp", "0", "destinations", anywhere),
@@ -41,19 +37,13 @@ record DropletFirewalls(DigitalOceanClient client) {
                 tag);
     }
 
-    void ensureForHost(HostTag host, List<InboundRule> inboundRules) throws RemoteException, InterruptedException {
+    void ensureForHost(HostTag host, List<Opening> openings) throws RemoteException, InterruptedException {
         String tag = DropletTags.of(host);
-        List<Map<String, Object>> rules = inboundRules.stream()
-                .map(inbound ->
-                        rule(inbound.protocol(), inbound.ports(), "sources", Map.of("addresses", inbound.sources())))
-                .toList();
+        List<Map<String, Object>> rules = inbound(host.owner(), openings);
         Map<String, Object> desired = Map.of(
-                "name",
-                firewallName(host.owner().topology() + "-" + host.name()),
-                "tags",
-                List.of(tag),
-                "inbound_rules",
-                rules);
+                "name", firewallName(host.owner().topology() + "-" + host.name()),
+                "tags", List.of(tag),
+                "inbound_rules", rules);
         Optional<JsonNode> existing = find(tag);
         if (existing.isPresent()) {
             client.put("/firewalls/" + existing.get().path("id").asString(""), desired);
@@ -88,6 +78,18 @@ record DropletFirewalls(DigitalOceanClient client) {
         for (JsonNode firewall : findAll(tag)) {
             client.delete("/firewalls/" + firewall.path("id").asString(""));
         }
+    }
+
+    private static List<Map<String, Object>> inbound(Ownership owner, List<Opening> openings) {
+        return openings.stream()
+                .map(opening -> rule(
+                        opening.ports().protocol(),
+                        opening.ports().spelling(),
+                        "sources",
+                        opening.sources().isEmpty()
+                                ? Map.of("tags", List.of(DropletTags.of(owner)))
+                                : Map.of("addresses", opening.sources())))
+                .toList();
     }
 
     private static Map<String, Object> rule(

@@ -1,5 +1,6 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.drivers.support.ApiException;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Digests;
@@ -15,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  */
 record DropletLoginKeys(DigitalOceanClient client) {
 
-    private static final String PATH = "/account/keys";
+    static final String PATH = "/account/keys";
 
     /** Registers the key and returns its fingerprint, or empty if the token may not register keys. */
     Optional<String> register(Ownership owner, String publicKey) throws RemoteException, InterruptedException {
@@ -24,11 +25,11 @@ record DropletLoginKeys(DigitalOceanClient client) {
             client.findOrCreate(
                     () -> client.find(PATH + "/" + fingerprint),
                     () -> client.post(PATH, Map.of("name", DropletTags.of(owner), "public_key", publicKey)));
-        } catch (DigitalOceanApiException e) {
+        } catch (ApiException e) {
             if (e.status() == 403) {
                 return Optional.empty();
             }
-            if (!e.apiMessage().contains("already in use")) {
+            if (!e.reason().contains("already in use")) {
                 throw e;
             }
         }
@@ -41,20 +42,17 @@ record DropletLoginKeys(DigitalOceanClient client) {
         try {
             for (JsonNode key : client.list(PATH, "ssh_keys")) {
                 if (key.path("name").asString("").equals(name)) {
-                    delete(key.path("id").asString(""));
+                    client.delete(PATH + "/" + key.path("id").asString(""));
                 }
             }
-        } catch (DigitalOceanApiException e) {
+        } catch (ApiException e) {
             if (e.status() != 403) {
                 throw e;
             }
-            client.progress()
+            client.channel()
+                    .progress()
                     .accept("The token may not delete SSH keys. If the account has one named " + name + ", delete it.");
         }
-    }
-
-    void delete(String id) throws RemoteException, InterruptedException {
-        client.delete(PATH + "/" + id);
     }
 
     /** Returns the MD5 fingerprint, by which DigitalOcean identifies a key. */

@@ -1,21 +1,39 @@
 package io.skep.drivers.digitalocean;
 
+import io.skep.drivers.CloudInit;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl.Power;
+import io.skep.drivers.SshKey;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.HostLabels;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds, creates, starts, stops and deletes the Droplets of one account. */
-record Droplets(DigitalOceanClient client) {
+record Droplets(DigitalOceanClient client, DropletSettings settings) {
+    /** Removes the emailed root password and its expiry, for a Droplet without a registered key. */
+    private static final String CLEAR_ROOT_PASSWORD = """
+            #!/bin/sh
+            usermod -p '*' root && chage -d "$(date +%F)" -M -1 root
+            """;
+
+    /** Ten hosts that are created at once poll 120 times a minute, which is half of the budget. */
+    private static final RetryPolicy OPERATION = RetryPolicy.ofAttempts(180, Duration.ofSeconds(5));
 
     private static final String LIMIT_MESSAGE = "droplet limit";
 
@@ -34,11 +52,7 @@ record Droplets(DigitalOceanClient client) {
         for (Droplet droplet : findByName(name)) {
             if (!droplet.tags().contains(DropletTags.of(tag))) {
                 throw new ForeignHost("A Droplet named " + name + " (" + droplet.id() + ") already exists, and "
-                        + DropletTags.parseHostTag(droplet.tags())
-                                .map(other -> "it belongs to " + other.address() + " of topology \""
-                                        + other.owner().topology() + "\" with lineage "
-                                        + other.owner().lineage())
-                                .orElse("skep did not create it")
+                        + HostLabels.describeOwner(DropletTags.parseHostTag(droplet.tags()))
                         + ". Remove it with `doctl compute droplet delete " + droplet.id() + "`, or rename this host.");
             }
         }
@@ -68,12 +82,12 @@ record Droplets(DigitalOceanClient client) {
      * Returns the host's Droplet, running, and creates it if there is none. If an earlier request whose response was lost
      * turns out to have created one too, deletes the new one.
      */
-    Droplet ensure(DropletRequest request, Optional<String> registeredKey)
+    Droplet ensure(HostTag tag, String authorizedKey, Optional<String> registeredKey)
             throws RemoteException, InterruptedException {
-        HostTag tag = request.tag();
+
         List<String> createdIds = new ArrayList<>();
         Droplet droplet = client.findOrCreate(() -> find(tag), () -> {
-            Droplet created = create(request, registeredKey);
+            Droplet created = create(tag, authorizedKey, registeredKey);
             createdIds.add(created.id());
             return created;
         });
@@ -87,36 +101,37 @@ record Droplets(DigitalOceanClient client) {
         if (oldest.id().equals(running.id())) {
             return running;
         }
-        client.progress()
+        client.channel()
+                .progress()
                 .accept("Deleting Droplet " + running.id() + ", because an earlier request created " + oldest.id());
         delete(running.id());
         return setPower(oldest.id(), Power.ON);
     }
 
-    private Droplet create(DropletRequest request, Optional<String> registeredKey)
+    private Droplet create(HostTag tag, String authorizedKey, Optional<String> registeredKey)
             throws RemoteException, InterruptedException {
-        DropletSettings settings = request.settings();
+
         try {
-            return new Droplet(
-                    client.post("/droplets", request.body(registeredKey)).path("droplet"));
-        } catch (DigitalOceanApiException e) {
+            return new Droplet(client.post("/droplets", body(tag, authorizedKey, registeredKey))
+                    .path("droplet"));
+        } catch (ApiException e) {
             // DigitalOcean has no error codes for these refusals, so match the message.
-            String reason = e.apiMessage().toLowerCase(Locale.ROOT);
+            String reason = e.reason().toLowerCase(Locale.ROOT);
             if (reason.contains(LIMIT_MESSAGE)) {
                 throw new CapacityException(new CapacityShortage(
                         settings.size(),
                         "this account",
                         LIMIT_MESSAGE,
-                        e.apiMessage(),
+                        e.reason(),
                         "Request a higher limit under Settings in the DigitalOcean control panel,"
                                 + " or destroy resources that you no longer need."));
             }
             if (reason.contains("size is not available") || reason.contains("region is not available")) {
                 throw new CapacityException(new CapacityShortage(
                         settings.size(),
-                        settings.text("region", ""),
+                        settings.region(),
                         "not available",
-                        e.apiMessage(),
+                        e.reason(),
                         "Choose another size or region, or try again later."));
             }
             if (reason.contains("invalid key identifiers")
@@ -128,7 +143,7 @@ record Droplets(DigitalOceanClient client) {
         }
     }
 
-    /** Puts a Droplet into a power state and waits until it gets there. A running Droplet has a public address. */
+    /** Puts a Droplet into a power state and waits until it gets there. A running Droplet has its address. */
     Droplet setPower(String id, Power desired) throws RemoteException, InterruptedException {
         String action = switch (desired) {
             case ON -> "power_on";
@@ -138,13 +153,15 @@ record Droplets(DigitalOceanClient client) {
         };
         boolean on = desired == Power.ON;
         boolean requested = false;
-        Backoff backoff = client.pacing().forOperation();
+        Backoff backoff = client.channel().waiting().start(OPERATION);
         do {
             Droplet droplet = client.awaitVisible(() -> read(id))
                     .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, true));
             boolean off = droplet.status().equals("off");
             if (on
-                    ? droplet.isRunning() && droplet.address("public").isPresent()
+                    ? droplet.isRunning()
+                            && droplet.address(settings.publicAddress() ? "public" : "private")
+                                    .isPresent()
                     : off || droplet.status().equals("archive")) {
                 return droplet;
             }
@@ -166,7 +183,7 @@ record Droplets(DigitalOceanClient client) {
     /** Deletes a Droplet and waits until it is gone. */
     void delete(String id) throws RemoteException, InterruptedException {
         boolean requested = false;
-        Backoff backoff = client.pacing().forOperation();
+        Backoff backoff = client.channel().waiting().start(OPERATION);
         do {
             requested = requested || requestDeletion(id);
             if (read(id).isEmpty() && requested) {
@@ -182,11 +199,65 @@ record Droplets(DigitalOceanClient client) {
         try {
             client.delete("/droplets/" + id);
             return true;
-        } catch (DigitalOceanApiException e) {
-            if (e.status() == 422 && e.apiMessage().contains("pending event")) {
+        } catch (ApiException e) {
+            if (e.status() == 422 && e.reason().contains("pending event")) {
                 return false;
             }
             throw e;
         }
+    }
+
+    /** Returns the body of the request that creates a Droplet, with a new host key. */
+    private Map<String, Object> body(HostTag tag, String authorizedKey, Optional<String> registeredKey) {
+        SshKey hostKey = SshKey.make(tag.name());
+        List<String> tags = new ArrayList<>(settings.tags());
+        tags.addAll(List.of(
+                DropletTags.of(tag.owner()), DropletTags.of(tag), DropletTags.hostKeyTag(tag, hostKey.publicLine())));
+        List<Object> keys = Stream.concat(registeredKey.stream(), settings.sshKeys().stream())
+                .distinct()
+                .map(Droplets::idOrName)
+                .toList();
+        TreeMap<String, Object> request = new TreeMap<>(Map.of(
+                "name", nameOf(tag),
+                "region", settings.region(),
+                "size", settings.size(),
+                "image", idOrName(settings.image()),
+                "tags", tags,
+                "ssh_keys", keys,
+                "user_data", userData(tag, authorizedKey, hostKey, keys.isEmpty())));
+        settings.vpc().ifPresent(vpc -> request.put("vpc_uuid", vpc));
+        settings.ipv6().ifPresent(enabled -> request.put("ipv6", enabled));
+        settings.backups().ifPresent(enabled -> request.put("backups", enabled));
+        settings.monitoring().ifPresent(enabled -> request.put("monitoring", enabled));
+        if (!settings.publicAddress()) {
+            request.put("public_networking", false);
+        }
+        return request;
+    }
+
+    private String userData(HostTag tag, String authorizedKey, SshKey hostKey, boolean rootHasPassword) {
+        List<String> parts = new ArrayList<>();
+        if (rootHasPassword) {
+            if (settings.user().equals("root")) {
+                throw new UserError("Host " + tag.name() + " cannot use user = \"root\": the token may not register SSH"
+                        + " keys, so root would get an expired password. Use a token with the ssh_key scopes, or remove"
+                        + " the setting.");
+            }
+            parts.add(CLEAR_ROOT_PASSWORD);
+        }
+        settings.userData().ifPresent(parts::add);
+        CloudInit cloudInit = new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey);
+        String userData = parts.isEmpty() ? cloudInit.userData() : cloudInit.userData(parts.toArray(String[]::new));
+        int size = userData.getBytes(StandardCharsets.UTF_8).length;
+        if (size > DropletSettings.MAX_USER_DATA_BYTES) {
+            throw new UserError("The user data of host " + tag.name() + " has " + size
+                    + " bytes including skep's own, and DigitalOcean allows 64 KiB. Shorten user_data.");
+        }
+        return userData;
+    }
+
+    /** The API takes IDs as numbers, and slugs and fingerprints as strings. */
+    private static Object idOrName(String value) {
+        return value.matches("[0-9]{1,18}") ? Long.valueOf(value) : value;
     }
 }

@@ -1,18 +1,28 @@
 package io.skep.drivers.generic;
 
+import static io.skep.drivers.support.DriverSchemas.isSet;
+
 import io.skep.drivers.generic.sshconfig.LocalUser;
 import io.skep.drivers.generic.sshconfig.SshDestination;
 import io.skep.drivers.generic.sshconfig.SshHostConfig;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.remote.KnownHostsFile.Line;
+import io.skep.plans.remote.KnownHostsFile.Marker;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Fills in missing driver settings from an OpenSSH client configuration. Settings in the driver block take precedence.
@@ -33,17 +43,16 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
      * @throws UserError if the configuration is invalid or unsupported
      */
     public Entries applyTo(Entries settings) {
-        Optional<String> alias = Values.textOf(settings, "address");
+        GenericSettings given = GenericSettings.of(settings);
+        Optional<String> alias = given.address();
         if (alias.isEmpty()) {
             return settings;
         }
-        SshDestination destination = new SshDestination(
-                alias.get(),
-                Values.textOf(settings, "user"),
-                Values.longOf(settings, "port").map(Long::intValue));
+        SshDestination destination =
+                new SshDestination(alias.get(), given.user(), given.port().map(Long::intValue));
         SshHostConfig config = SshHostConfig.of(file, destination, localUser);
         Entries result = withHostDefaults(settings, config).with("address", Values.text(config.hostName()));
-        if (!(settings.get("jump") instanceof Value.Nothing)) {
+        if (isSet(settings, "jump")) {
             return result;
         }
         List<Value> jumps = jumps(config, MAX_JUMP_DEPTH);
@@ -143,11 +152,68 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
                 path.startsWith(localUser.home()) ? "~/" + localUser.home().relativize(path) : path.toString());
     }
 
-    private static Entries withDefault(Entries settings, String key, Optional<? extends Value> value) {
+    static Entries withDefault(Entries settings, String key, Optional<? extends Value> value) {
         return value.isEmpty() || isSet(settings, key) ? settings : settings.with(key, value.get());
     }
 
-    private static boolean isSet(Entries settings, String key) {
-        return !(settings.get(key) instanceof Value.Nothing);
+    /** Finds a host's key among the several known_hosts files that ssh consults. */
+    private record KnownHostsLookup(SshHostConfig host) {
+
+        private static final int DEFAULT_PORT = 22;
+
+        /**
+         * Returns the first file that lists the host. If a file revokes the listed key, returns that file instead, so that
+         * the revocation takes effect.
+         */
+        Optional<Path> findFile() {
+            Map<Path, List<Line>> files = read(host.hostName(), host.port());
+            List<String> listed = keys(files, line -> line.parseMarker() != Marker.REVOKED);
+            return firstFileMatching(files, line -> line.parseMarker() == Marker.REVOKED && listed.contains(line.key()))
+                    .or(() -> firstFileMatching(files, line -> line.parseMarker() != Marker.REVOKED));
+        }
+
+        /** Returns the key listed under the host's {@code HostKeyAlias}, in the format of the {@code host_key} setting. */
+        String keyForAlias(String alias) {
+            Map<Path, List<Line>> files = read(alias, DEFAULT_PORT);
+            List<String> revoked = keys(files, line -> line.parseMarker() == Marker.REVOKED);
+            return files.values().stream()
+                    .flatMap(List::stream)
+                    .filter(line -> line.parseMarker() == Marker.HOST && !revoked.contains(line.key()))
+                    .map(line -> line.type() + " " + line.key())
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new UserError(host.location("hostkeyalias").orElse(alias)
+                                    + ": no known_hosts file has a key for the HostKeyAlias " + alias
+                                    + ". Connect once with ssh, or set host_key in the driver block"));
+        }
+
+        private static List<String> keys(Map<Path, List<Line>> files, Predicate<Line> predicate) {
+            return files.values().stream()
+                    .flatMap(List::stream)
+                    .filter(predicate)
+                    .map(Line::key)
+                    .toList();
+        }
+
+        private static Optional<Path> firstFileMatching(Map<Path, List<Line>> files, Predicate<Line> predicate) {
+            return files.entrySet().stream()
+                    .filter(file -> file.getValue().stream().anyMatch(predicate))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+        }
+
+        private Map<Path, List<Line>> read(String name, int port) {
+            Map<Path, List<Line>> files = new LinkedHashMap<>();
+            for (Path file : host.allKnownHosts()) {
+                try {
+                    files.put(
+                            file,
+                            Files.isReadable(file) ? KnownHostsFile.read(file).linesFor(name, port) : List.of());
+                } catch (IOException e) {
+                    throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
+                }
+            }
+            return files;
+        }
     }
 }

@@ -4,53 +4,54 @@ import io.skep.drivers.CloudAccount;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up what a host's settings name. Read-only. */
 record HetznerCatalog(HetznerClient client) {
 
-    CloudAccount check(Entries settings) throws RemoteException, InterruptedException {
-        List<JsonNode> types = client.list("server_types", "");
+    CloudAccount check(HetznerSettings settings) throws RemoteException, InterruptedException {
+        List<JsonNode> types = client.all("server_types", "");
         List<String> warnings = new ArrayList<>();
-        String location = Values.textOf(settings, "location").orElse("");
+        String location = settings.location();
         String zone = location.isEmpty()
                 ? ""
                 : named("locations", "location", location).path("network_zone").asString("");
-        Optional<String> network = Values.textOf(settings, "network");
-        if (network.isPresent()) {
-            checkNetwork(network.get(), zone);
+        boolean routed = !settings.network().isEmpty() && checkNetwork(settings.network(), zone);
+        if (!settings.publicAddress() && !routed) {
+            warnings.add(
+                    "A server without a public address may be unable to download packages and images. Set network to one that routes 0.0.0.0/0 to a NAT gateway.");
         }
         String architecture = "";
-        Optional<String> typeName = Values.textOf(settings, "server_type");
-        if (typeName.isPresent()) {
-            JsonNode type = choose(types, "server_type", typeName.get());
+        if (!settings.serverType().isEmpty()) {
+            JsonNode type = choose(types, "server_type", settings.serverType());
             architecture = type.path("architecture").asString("");
             if (!location.isEmpty()) {
                 checkAvailability(type, location, warnings);
             }
         }
-        Optional<String> image = Values.textOf(settings, "image");
-        if (image.isPresent()) {
-            checkImage(image.get(), architecture);
+        if (!settings.image().isEmpty()) {
+            checkImage(settings.image(), architecture);
         }
         // The API does not tell a project's name.
         return new CloudAccount("the Hetzner Cloud project of HCLOUD_TOKEN", warnings);
     }
 
-    private void checkNetwork(String name, String zone) throws RemoteException, InterruptedException {
-        JsonNode subnets = named("networks", "network", name).path("subnets");
+    /** Returns whether the network has a default route. */
+    private boolean checkNetwork(String name, String zone) throws RemoteException, InterruptedException {
+        JsonNode network = named("networks", "network", name);
         if (!zone.isEmpty()
-                && subnets.valueStream()
+                && network.path("subnets")
+                        .valueStream()
                         .noneMatch(subnet ->
                                 subnet.path("network_zone").asString("").equals(zone))) {
             throw new UserError("The Hetzner network \"" + name + "\" has no subnet in " + zone
                     + ", the network zone of this location. Add one, or choose another network or location.");
         }
+        return network.path("routes")
+                .valueStream()
+                .anyMatch(route -> route.path("destination").asString("").equals("0.0.0.0/0"));
     }
 
     private static void checkAvailability(JsonNode type, String location, List<String> warnings) {
@@ -69,15 +70,15 @@ record HetznerCatalog(HetznerClient client) {
     private void checkImage(String image, String architecture) throws RemoteException, InterruptedException {
         if (!image.matches("[0-9]+")) {
             choose(
-                    client.list(
+                    client.all(
                             "images",
                             "include_deprecated=true"
                                     + (architecture.isEmpty() ? "" : "&architecture=" + architecture)),
                     architecture.isEmpty() ? "image" : "image for " + architecture + " servers",
                     image);
-        } else if (client.find("images/" + image, "image")
+        } else if (client.find("/images/" + image)
                 .filter(found -> architecture.isEmpty()
-                        || found.path("architecture").asString("").equals(architecture))
+                        || found.at("/image/architecture").asString("").equals(architecture))
                 .isEmpty()) {
             throw new UserError(
                     "The Hetzner project has no image " + image + " for this server_type. Run `hcloud image list`.");
@@ -85,7 +86,7 @@ record HetznerCatalog(HetznerClient client) {
     }
 
     JsonNode named(String collection, String setting, String name) throws RemoteException, InterruptedException {
-        return choose(client.list(collection, ""), setting, name);
+        return choose(client.all(collection, ""), setting, name);
     }
 
     private static JsonNode choose(List<JsonNode> choices, String setting, String name) {

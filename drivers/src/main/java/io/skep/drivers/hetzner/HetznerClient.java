@@ -1,38 +1,34 @@
 package io.skep.drivers.hetzner;
 
 import io.skep.drivers.Site;
-import io.skep.drivers.support.IdempotentCreate;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.JsonClient;
+import io.skep.drivers.support.JsonClient.Channel;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
-import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
-import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A client for one Hetzner Cloud project. Thread-safe. */
-record HetznerClient(
-        Map<String, String> environment,
-        HttpTransport transport,
-        RequestBudget budget,
-        InstantSource clock,
-        RetryPolicy.Sleeper sleeper,
-        Consumer<String> progress) {
+record HetznerClient(Map<String, String> environment, Channel channel) implements JsonClient {
+    private static final int PAGE_SIZE = 50;
 
     /** Ten hosts that wait at this interval use the one request a second that a project regains. */
     private static final RetryPolicy POLLING = RetryPolicy.ofAttempts(90, Duration.ofSeconds(10));
@@ -40,45 +36,28 @@ record HetznerClient(
     private static final Set<String> TRANSIENT = Set.of("conflict", "locked", "resource_in_use");
 
     HetznerClient reportingTo(Site site) {
-        return new HetznerClient(environment, transport, budget, clock, sleeper, site::say);
-    }
-
-    JsonNode post(String path, Object body) throws RemoteException, InterruptedException {
-        return send("POST", path, JsonMapper.shared().writeValueAsBytes(body));
-    }
-
-    void put(String path, Object body) throws RemoteException, InterruptedException {
-        send("PUT", path, JsonMapper.shared().writeValueAsBytes(body));
-    }
-
-    /** Returns the object at a path, or empty if there is none. */
-    Optional<JsonNode> find(String path, String field) throws RemoteException, InterruptedException {
-        try {
-            return Optional.of(send("GET", path, new byte[0]).path(field));
-        } catch (HetznerApiException e) {
-            if (e.code().equals("not_found")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return new HetznerClient(environment, channel.reportingTo(site));
     }
 
     /** Returns all pages of a collection. The filter is an encoded query, or empty. */
-    List<JsonNode> list(String collection, String filter) throws RemoteException, InterruptedException {
-        List<JsonNode> items = new ArrayList<>();
-        for (int page = 1; page > 0; ) {
-            JsonNode response = send(
-                    "GET",
-                    collection + "?per_page=50&page=" + page + (filter.isEmpty() ? "" : "&" + filter),
-                    new byte[0]);
-            if (!response.path(collection).isArray()) {
-                throw new RemoteException(
-                        "Hetzner's response has no list of " + collection + ". Check HCLOUD_ENDPOINT", false);
-            }
-            response.path(collection).forEach(items::add);
-            page = response.at("/meta/pagination/next_page").asInt(0);
-        }
-        return items;
+    List<JsonNode> all(String collection, String filter) throws RemoteException, InterruptedException {
+        return list("/" + collection + (filter.isEmpty() ? "" : "?" + filter), collection);
+    }
+
+    @Override
+    public String firstPage(String path) {
+        return JsonClient.page(path, PAGE_SIZE, 1);
+    }
+
+    @Override
+    public Optional<String> nextPage(String path, String field, JsonNode page, int number) {
+        int next = page.at("/meta/pagination/next_page").asInt(0);
+        return next > 0 ? Optional.of(JsonClient.page(path, PAGE_SIZE, next)) : Optional.empty();
+    }
+
+    @Override
+    public boolean isNotFound(ApiException error) {
+        return error.reason().equals("not_found");
     }
 
     /** Deletes an object and waits until it is gone. A firewall stays in use for a while after its server is deleted. */
@@ -86,12 +65,10 @@ record HetznerClient(
         String path = collection + "/" + object.path("id").asLong();
         awaitActions(poll(path + " to be released", () -> {
             try {
-                return Optional.of(send("DELETE", path, new byte[0]));
-            } catch (HetznerApiException e) {
-                if (e.code().equals("not_found")) {
-                    return Optional.<JsonNode>of(JsonMapper.shared().createObjectNode());
-                }
-                if (TRANSIENT.contains(e.code())) {
+                return Optional.of(delete("/" + path).orElseGet(JsonMapper.shared()::createObjectNode));
+            } catch (ApiException e) {
+
+                if (TRANSIENT.contains(e.reason())) {
                     return Optional.<JsonNode>empty();
                 }
                 throw e;
@@ -111,10 +88,12 @@ record HetznerClient(
             String command = action.path("command").asString("");
             JsonNode ended = poll(
                     "the action " + command,
-                    () -> find("actions/" + action.path("id").asLong(), "action")
+                    () -> find("/actions/" + action.path("id").asLong())
+                            .map(reply -> reply.path("action"))
                             .filter(now -> !now.path("status").asString("").equals("running")));
             if (ended.path("status").asString("").equals("error")) {
-                throw new HetznerApiException(
+                throw new ApiException(
+                        200,
                         ended.at("/error/code").asString(""),
                         "Hetzner's action " + command + " failed: "
                                 + ended.at("/error/message").asString(""),
@@ -123,23 +102,20 @@ record HetznerClient(
         }
     }
 
-    <T> T poll(String what, IdempotentCreate.ApiCall<Optional<T>> probe) throws RemoteException, InterruptedException {
-        Backoff backoff = POLLING.start(clock, sleeper);
-        do {
-            Optional<T> result = probe.call();
-            if (result.isPresent()) {
-                return result.get();
-            }
-        } while (backoff.awaitNext());
-        throw RemoteException.stillOpen(
-                "Timed out waiting for " + what + " at Hetzner. Run the command again to continue waiting");
+    <T> T poll(String what, ApiCall<Optional<T>> probe) throws RemoteException, InterruptedException {
+        return channel.waiting()
+                .poll(POLLING, probe)
+                .orElseThrow(() -> RemoteException.stillOpen(
+                        "Timed out waiting for " + what + " at Hetzner. Run the command again to continue waiting"));
     }
 
     boolean hasToken() {
         return !environment.getOrDefault("HCLOUD_TOKEN", "").isBlank();
     }
 
-    private HttpRequest request(String method, String path, byte[] body) {
+    @Override
+    public HttpResponse<byte[]> exchange(String method, String path, @Nullable Object body)
+            throws RemoteException, InterruptedException {
         String token = environment.getOrDefault("HCLOUD_TOKEN", "").strip();
         if (!token.matches("[!-~]+")) {
             throw new UserError(
@@ -147,34 +123,18 @@ record HetznerClient(
                             + ". Create a Read & Write token under Security in the Hetzner Console, then run `export HCLOUD_TOKEN=...`.");
         }
         String endpoint = environment.getOrDefault("HCLOUD_ENDPOINT", "https://api.hetzner.cloud/v1");
+        HttpRequest.Builder request;
         try {
-            return HttpRequest.newBuilder(URI.create(endpoint.replaceAll("/+$", "") + "/" + path))
-                    .timeout(Duration.ofSeconds(60))
-                    .header("Authorization", "Bearer " + token)
-                    .header("Content-Type", "application/json")
-                    .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
-                    .build();
+            request = HttpRequest.newBuilder(URI.create(endpoint.replaceAll("/+$", "") + path));
         } catch (IllegalArgumentException e) {
             throw new UserError("HCLOUD_ENDPOINT is not an HTTP URL. Correct it, or run `unset HCLOUD_ENDPOINT`.", e);
         }
+        request.header("Authorization", "Bearer " + token).header("Content-Type", "application/json");
+        return channel.send(request, method, path, body);
     }
 
-    private JsonNode send(String method, String path, byte[] body) throws RemoteException, InterruptedException {
-        String requestLine = method + " /" + path.replaceAll("[?].*", "");
-        HttpResponse<byte[]> response;
-        JsonNode content;
-        try {
-            response = budget.send(transport, request(method, path, body), progress);
-            content = JsonMapper.shared().readTree(response.body());
-        } catch (IOException e) {
-            throw new RemoteException("Hetzner did not respond to " + requestLine + ": " + e.getMessage(), true, e);
-        } catch (JacksonException e) {
-            throw new RemoteException("Hetzner's response to " + requestLine + " is not JSON", true);
-        }
-        int status = response.statusCode();
-        if (status < 300) {
-            return content;
-        }
+    @Override
+    public RemoteException rejection(String requestLine, int status, JsonNode content) {
         String code = content.at("/error/code").asString("HTTP " + status);
         String reason = content.at("/error/message").asString("no reason given") + " (" + code + ")"
                 + content.at("/error/details/fields")
@@ -185,10 +145,66 @@ record HetznerClient(
             throw new UserError("Hetzner rejected HCLOUD_TOKEN: " + reason
                     + ". Create a Read & Write token under Security in the Hetzner Console.");
         }
-        throw new HetznerApiException(
+        return new ApiException(
+                status,
                 code,
                 "Hetzner rejected " + requestLine + ": " + reason
                         + (status == 429 ? ". Other clients may be using up the project's rate limit" : ""),
                 HttpTransport.isTransient(status) || TRANSIENT.contains(code));
+    }
+
+    /**
+     * A response with status 429 that asks for a useful wait. Hetzner's {@code RateLimit-Reset} tells when the whole limit
+     * is available again, which is an hour later, although a project regains one request every second.
+     */
+    record Throttled(HttpResponse<byte[]> original) implements HttpResponse<byte[]> {
+        private static final HttpHeaders WAIT = HttpHeaders.of(Map.of("Retry-After", List.of("30")), (_, _) -> true);
+
+        static HttpTransport wrap(HttpTransport transport) {
+            return request -> {
+                HttpResponse<byte[]> response = transport.send(request);
+                return response.statusCode() == 429 ? new Throttled(response) : response;
+            };
+        }
+
+        @Override
+        public HttpHeaders headers() {
+            return original.headers().firstValue("Retry-After").isPresent() ? original.headers() : WAIT;
+        }
+
+        @Override
+        public int statusCode() {
+            return original.statusCode();
+        }
+
+        @Override
+        public HttpRequest request() {
+            return original.request();
+        }
+
+        @Override
+        public Optional<HttpResponse<byte[]>> previousResponse() {
+            return original.previousResponse();
+        }
+
+        @Override
+        public byte[] body() {
+            return original.body();
+        }
+
+        @Override
+        public Optional<SSLSession> sslSession() {
+            return original.sslSession();
+        }
+
+        @Override
+        public URI uri() {
+            return original.uri();
+        }
+
+        @Override
+        public HttpClient.Version version() {
+            return original.version();
+        }
     }
 }

@@ -9,16 +9,17 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.HostLabels;
-import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
+import io.skep.drivers.support.JsonClient.Channel;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
@@ -49,7 +50,13 @@ public final class HetznerDriver implements Driver, PowerControl {
         // The limit refills continuously, so a sliding window of an hour would stall a run that Hetzner accepts.
         RequestBudget budget = RequestBudget.unlimited("Hetzner Cloud", clock, sleeper);
         project = new HetznerClient(
-                environment, HetznerThrottledResponse.wrap(transport), budget, clock, sleeper, _ -> {});
+                environment,
+                new Channel(
+                        "Hetzner",
+                        HetznerClient.Throttled.wrap(transport),
+                        budget,
+                        new Waiting(clock, sleeper),
+                        _ -> {}));
     }
 
     @Override
@@ -74,7 +81,7 @@ public final class HetznerDriver implements Driver, PowerControl {
 
     @Override
     public List<String> problems(Entries settings) {
-        return new HetznerSettings(settings).problems();
+        return HetznerSettings.of(settings).problems(settings);
     }
 
     @Override
@@ -84,12 +91,12 @@ public final class HetznerDriver implements Driver, PowerControl {
 
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
-        return Optional.of(new HetznerCatalog(reader(site)).check(site.settings()));
+        return Optional.of(new HetznerCatalog(reader(site)).check(HetznerSettings.known(site.settings())));
     }
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return new HetznerServers(reader(site), tag).find().map(server -> toFound(site, server));
+        return new HetznerServers(reader(site), tag).find().map(server -> toFound(site, site.settings(), server));
     }
 
     @Override
@@ -100,7 +107,7 @@ public final class HetznerDriver implements Driver, PowerControl {
             return resources.unusedFirewalls().stream().findAny().map(_ -> "an unused firewall");
         }
         for (String collection : HetznerResources.SHARED) {
-            if (!client.list(collection, HetznerLabels.selector(tag.owner())).isEmpty()) {
+            if (!client.all(collection, HetznerLabels.selector(tag.owner())).isEmpty()) {
                 return Optional.of("the shared resources of its topology");
             }
         }
@@ -110,11 +117,12 @@ public final class HetznerDriver implements Driver, PowerControl {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (JsonNode server : reader(site).list("servers", "label_selector=" + HetznerLabels.HOST_ID)) {
+        for (JsonNode server : reader(site).all("servers", "label_selector=" + HetznerLabels.HOST_ID)) {
+            Entries known = server.at("/public_net/ipv4/ip").isString() ? Entries.NONE : CloudAccess.PRIVATE_ONLY;
             new HetznerLabels(server)
                     .hostTag()
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
-                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, server))));
+                    .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(site, known, server))));
         }
         return hosts;
     }
@@ -122,49 +130,40 @@ public final class HetznerDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         HetznerClient client = project.reportingTo(site);
-        HetznerSettings settings = new HetznerSettings(site.settings());
+        HetznerSettings settings = HetznerSettings.of(site.settings());
         HetznerServers servers = new HetznerServers(client, tag);
         Optional<JsonNode> existing = servers.find();
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError(
-                    "The SSH key for host " + tag.name() + " is missing from "
-                            + loginKey(site).file() + ".",
-                    NextStep.manual(
-                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
-                                    + " recreate the host with `skep apply -replace='" + tag.address()
-                                    + "'`."));
+            throw CloudAccess.missingKey(tag, loginKey(site), "");
         }
         HetznerResources resources = new HetznerResources(client, tag);
         try {
             if (existing.isPresent()) {
-                synchronized (this) {
-                    resources.updateFirewall(existing.get().path("id").asLong(), settings);
+                if (settings.publicAddress()) {
+                    synchronized (this) {
+                        resources.updateFirewall(existing.get().path("id").asLong(), settings);
+                    }
                 }
                 JsonNode server = servers.power(existing.get(), "poweron");
                 servers.updateLabels(server, settings);
-                return toFound(site, server);
+                return toFound(site, site.settings(), server);
             }
             JsonNode response;
             // The lock keeps a placement group from being overfilled, and a destroy from removing the shared resources.
             synchronized (this) {
-                response = servers.create(
-                        settings, resources.firewall(settings), loginKey(site).ensure());
+                response = servers.create(settings, loginKey(site).ensure());
             }
             client.awaitActions(response);
-            return toFound(site, servers.power(response.path("server"), "poweron"));
-        } catch (HetznerApiException e) {
-            String advice = switch (e.code()) {
+            return toFound(site, site.settings(), servers.power(response.path("server"), "poweron"));
+        } catch (ApiException e) {
+            String advice = switch (e.reason()) {
                 case "resource_limit_exceeded" -> "Request a higher limit in the Hetzner Console.";
                 case "resource_unavailable", "placement_error" ->
                     "Choose another server_type or location, or try again later.";
                 default -> throw e;
             };
             throw new CapacityException(new CapacityShortage(
-                    settings.text("server_type"),
-                    settings.text("location"),
-                    e.code(),
-                    String.valueOf(e.getMessage()),
-                    advice));
+                    settings.serverType(), settings.location(), e.reason(), String.valueOf(e.getMessage()), advice));
         }
     }
 
@@ -203,7 +202,7 @@ public final class HetznerDriver implements Driver, PowerControl {
 
     private static void deleteAll(HetznerClient client, String collection, String selector)
             throws RemoteException, InterruptedException {
-        for (JsonNode object : client.list(collection, selector)) {
+        for (JsonNode object : client.all(collection, selector)) {
             client.delete(collection, object);
         }
     }
@@ -215,29 +214,26 @@ public final class HetznerDriver implements Driver, PowerControl {
         return project.reportingTo(site);
     }
 
-    private static Found toFound(Site site, JsonNode server) {
-        HetznerSettings settings = new HetznerSettings(site.settings());
-        String address = server.at("/public_net/ipv4/ip").asString("");
-        String hostKey = new HetznerLabels(server).get(HostLabels.HOST_KEY);
+    private static Found toFound(Site site, Entries known, JsonNode server) {
+        HetznerSettings settings = HetznerSettings.of(known);
+        String privateAddress = server.at("/private_net/0/ip").asString("");
+        String address = settings.usesPrivateAddress()
+                ? privateAddress
+                : server.at("/public_net/ipv4/ip").asString("");
+        String hostKey = new HetznerLabels(server).get(HostLabels.HOST_KEY).replaceAll(" skep$", "");
         Optional<Endpoint> endpoint =
                 server.path("status").asString("").equals("running") && !address.isEmpty() && !hostKey.isEmpty()
-                        ? Optional.of(new Endpoint(
-                                address,
-                                22,
-                                settings.text("user"),
-                                Optional.of(loginKey(site).file().toAbsolutePath()),
-                                new HostTrust.PublicKey(hostKey.replaceAll(" skep$", ""))))
+                        ? Optional.of(settings.sshEndpoint(site, address, settings.user(), loginKey(site), hostKey))
                         : Optional.empty();
-        return new Found(
+        Entries observed = (settings.publicAddress() ? Entries.NONE : CloudAccess.PRIVATE_ONLY)
+                .with("location", Values.text(server.at("/location/name").asString("")))
+                .with("server_type", Values.text(server.at("/server_type/name").asString("")));
+        return CloudAccess.found(
                 server.path("id").asString(""),
-                endpoint.isPresent() && loginKey(site).exists(),
                 endpoint,
-                endpoint.map(_ -> server.at("/private_net/0/ip").asString("")).filter(ip -> !ip.isEmpty()),
-                Values.textEntries(Map.of(
-                        "location",
-                        server.at("/location/name").asString(""),
-                        "server_type",
-                        server.at("/server_type/name").asString(""))));
+                loginKey(site),
+                Optional.of(privateAddress).filter(ip -> !ip.isEmpty()),
+                observed);
     }
 
     private static LoginKey loginKey(Site site) {

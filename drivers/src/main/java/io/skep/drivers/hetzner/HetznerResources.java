@@ -1,8 +1,11 @@
 package io.skep.drivers.hetzner;
 
 import io.skep.drivers.HostTag;
-import io.skep.drivers.support.IdempotentCreate;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +37,7 @@ record HetznerResources(HetznerClient client, HostTag tag) {
     void updateFirewall(long server, HetznerSettings settings) throws RemoteException, InterruptedException {
         long id = firewall(settings);
         client.awaitActions(
-                client.post("firewalls/" + id + "/actions/set_rules", Map.of("rules", settings.firewallRules())));
+                client.post("/firewalls/" + id + "/actions/set_rules", Map.of("rules", settings.firewallRules())));
         List<Long> current = firewalls().stream()
                 .filter(firewall -> firewall.path("applied_to")
                         .valueStream()
@@ -44,12 +47,12 @@ record HetznerResources(HetznerClient client, HostTag tag) {
         List<Object> resource = List.of(Map.of("type", "server", "server", Map.of("id", server)));
         if (!current.contains(id)) {
             client.awaitActions(
-                    client.post("firewalls/" + id + "/actions/apply_to_resources", Map.of("apply_to", resource)));
+                    client.post("/firewalls/" + id + "/actions/apply_to_resources", Map.of("apply_to", resource)));
         }
         for (long other : current) {
             if (other != id) {
                 client.awaitActions(client.post(
-                        "firewalls/" + other + "/actions/remove_from_resources", Map.of("remove_from", resource)));
+                        "/firewalls/" + other + "/actions/remove_from_resources", Map.of("remove_from", resource)));
             }
         }
         deleteUnusedFirewalls();
@@ -68,17 +71,17 @@ record HetznerResources(HetznerClient client, HostTag tag) {
     }
 
     private List<JsonNode> firewalls() throws RemoteException, InterruptedException {
-        return client.list("firewalls", HetznerLabels.selector(tag.owner()));
+        return client.all("firewalls", HetznerLabels.selector(tag.owner()));
     }
 
     long network(HetznerSettings settings) throws RemoteException, InterruptedException {
         HetznerCatalog catalog = new HetznerCatalog(client);
-        if (!settings.text("network").isEmpty()) {
-            return catalog.named("networks", "network", settings.text("network"))
+        if (!settings.network().isEmpty()) {
+            return catalog.named("networks", "network", settings.network())
                     .path("id")
                     .asLong();
         }
-        String zone = catalog.named("locations", "location", settings.text("location"))
+        String zone = catalog.named("locations", "location", settings.location())
                 .path("network_zone")
                 .asString("");
         return ensureShared(
@@ -95,7 +98,7 @@ record HetznerResources(HetznerClient client, HostTag tag) {
     long sshKey(String publicKey) throws RemoteException, InterruptedException {
         // A project holds a key only once, under whatever name it was first registered.
         String encodedKey = publicKey.split(" ", 3)[1];
-        for (JsonNode key : client.list("ssh_keys", "")) {
+        for (JsonNode key : client.all("ssh_keys", "")) {
             if (key.path("public_key").asString("").contains(encodedKey)) {
                 return key.path("id").asLong();
             }
@@ -105,7 +108,7 @@ record HetznerResources(HetznerClient client, HostTag tag) {
 
     /** Returns the first placement group that has room. */
     long placementGroup() throws RemoteException, InterruptedException {
-        List<JsonNode> groups = client.list("placement_groups", HetznerLabels.selector(tag.owner()));
+        List<JsonNode> groups = client.all("placement_groups", HetznerLabels.selector(tag.owner()));
         for (int number = 1; ; number++) {
             String suffix = "spread-" + number;
             if (groups.stream()
@@ -117,7 +120,7 @@ record HetznerResources(HetznerClient client, HostTag tag) {
     }
 
     boolean hasOtherHosts() throws RemoteException, InterruptedException {
-        return client.list("servers", HetznerLabels.selector(tag.owner())).stream()
+        return client.all("servers", HetznerLabels.selector(tag.owner())).stream()
                 .anyMatch(server -> !new HetznerLabels(server).identifies(tag));
     }
 
@@ -129,17 +132,21 @@ record HetznerResources(HetznerClient client, HostTag tag) {
 
     private long ensure(String kind, String name, Map<String, String> labels, Map<String, Object> fields)
             throws RemoteException, InterruptedException {
-        IdempotentCreate.ApiCall<Optional<JsonNode>> find =
-                () -> client.list(kind + "s", "name=" + name).stream().findFirst();
+        ApiCall<Optional<JsonNode>> find =
+                () -> client.all(kind + "s", "name=" + name).stream().findFirst();
         Map<String, Object> request = new TreeMap<>(fields);
         request.putAll(Map.of("name", name, "labels", labels));
         try {
-            return IdempotentCreate.findOrCreate(
-                            find, () -> client.post(kind + "s", request).path(kind))
+            return client.channel()
+                    .waiting()
+                    .findOrCreate(
+                            RetryPolicy.ofAttempts(1, Duration.ZERO),
+                            find,
+                            () -> client.post("/" + kind + "s", request).path(kind))
                     .path("id")
                     .asLong();
-        } catch (HetznerApiException e) {
-            if (!e.code().equals("uniqueness_error")) {
+        } catch (ApiException e) {
+            if (!e.reason().equals("uniqueness_error")) {
                 throw e;
             }
             return client.poll("the " + kind + " " + name + " to be listed", find)

@@ -3,10 +3,10 @@ package io.skep.drivers.hetzner;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.support.ApiException;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +28,9 @@ record HetznerServers(HetznerClient client, HostTag tag) {
     /** Returns the host's server, even if it has been renamed. */
     Optional<JsonNode> find() throws RemoteException, InterruptedException {
         Optional<JsonNode> server =
-                client.list("servers", HetznerLabels.selector(tag)).stream().findFirst();
+                client.all("servers", HetznerLabels.selector(tag)).stream().findFirst();
         if (server.isEmpty()) {
-            server = client.list("servers", "name=" + nameOf(tag)).stream().findFirst();
+            server = client.all("servers", "name=" + nameOf(tag)).stream().findFirst();
         }
         if (server.isPresent() && !new HetznerLabels(server.get()).identifies(tag)) {
             throw new ForeignHost("A Hetzner server named " + nameOf(tag) + " already exists, and "
@@ -40,38 +40,37 @@ record HetznerServers(HetznerClient client, HostTag tag) {
     }
 
     /** Requests the server, and returns the response with its actions. */
-    JsonNode create(HetznerSettings settings, long firewall, String publicKey)
-            throws RemoteException, InterruptedException {
+    JsonNode create(HetznerSettings settings, String publicKey) throws RemoteException, InterruptedException {
+        HetznerResources resources = new HetznerResources(client, tag);
+        // Hetzner refuses a firewall on a server without a public interface.
+        Map<String, Object> exposure = settings.publicAddress()
+                ? Map.of("firewalls", List.of(Map.of("firewall", resources.firewall(settings))))
+                : Map.of("public_net", Map.of("enable_ipv4", false, "enable_ipv6", false));
         SshKey hostKey = SshKey.make("skep");
-        String userData = settings.userData(tag.name(), hostKey, publicKey);
+        String userData = settings.cloudInit(tag.name(), hostKey, publicKey);
         if (HetznerSettings.isTooLarge(userData)) {
             throw new UserError("The user_data of host " + tag.name()
                     + " and skep's own exceed Hetzner's limit of 32 KiB. Shorten it.");
         }
-        Map<String, String> labels = new TreeMap<>(Values.textMapOf(settings.entries(), "labels"));
+        Map<String, String> labels = new TreeMap<>(settings.labels());
         labels.put(HostLabels.HOST_KEY, hostKey.publicLine());
-        HetznerResources resources = new HetznerResources(client, tag);
+
         Map<String, Object> request = new TreeMap<>(Map.of(
-                "name",
-                nameOf(tag),
-                "labels",
-                HetznerLabels.forHost(tag, labels),
-                "user_data",
-                userData,
-                "firewalls",
-                List.of(Map.of("firewall", firewall)),
-                "networks",
-                List.of(resources.network(settings)),
-                "ssh_keys",
-                List.of(resources.sshKey(publicKey))));
-        List.of("location", "server_type", "image").forEach(name -> request.put(name, settings.text(name)));
-        if (Values.boolOf(settings.entries(), "spread").orElse(false)) {
+                "name", nameOf(tag),
+                "labels", HetznerLabels.forHost(tag, labels),
+                "user_data", userData,
+                "networks", List.of(resources.network(settings)),
+                "ssh_keys", List.of(resources.sshKey(publicKey))));
+        request.putAll(exposure);
+        request.putAll(Map.of(
+                "location", settings.location(), "server_type", settings.serverType(), "image", settings.image()));
+        if (settings.spread()) {
             request.put("placement_group", resources.placementGroup());
         }
         try {
-            return client.post("servers", request);
-        } catch (HetznerApiException e) {
-            if (e.code().equals("uniqueness_error")) {
+            return client.post("/servers", request);
+        } catch (ApiException e) {
+            if (e.reason().equals("uniqueness_error")) {
                 throw new RemoteException(
                         "The Hetzner server " + nameOf(tag) + " exists but is not listed yet", true, e);
             }
@@ -85,15 +84,15 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         server.path("labels").forEachEntry((key, value) -> current.put(key, value.asString("")));
         Map<String, String> desired = new TreeMap<>(current);
         desired.keySet().removeIf(key -> !key.startsWith(HetznerLabels.RESERVED_PREFIX));
-        desired.putAll(Values.textMapOf(settings.entries(), "labels"));
+        desired.putAll(settings.labels());
         if (!desired.equals(current)) {
-            client.put("servers/" + server.path("id").asLong(), Map.of("labels", desired));
+            client.put("/servers/" + server.path("id").asLong(), Map.of("labels", desired));
         }
     }
 
     /** Waits for running actions, powers the server on or off, and waits until that has taken effect. */
     JsonNode power(JsonNode server, String action) throws RemoteException, InterruptedException {
-        String path = "servers/" + server.path("id").asLong();
+        String path = "/servers/" + server.path("id").asLong();
         String desired = action.equals("poweron") ? "running" : "off";
         JsonNode settled = awaitStatus(path, List.of("running", "off"));
         if (settled.path("status").asString("").equals(desired)) {
@@ -106,7 +105,8 @@ record HetznerServers(HetznerClient client, HostTag tag) {
     private JsonNode awaitStatus(String path, List<String> statuses) throws RemoteException, InterruptedException {
         return client.poll(
                 "host " + tag.name() + " to be " + String.join(" or ", statuses),
-                () -> client.find(path, "server")
+                () -> client.find(path)
+                        .map(reply -> reply.path("server"))
                         .filter(server ->
                                 statuses.contains(server.path("status").asString(""))
                                         && !server.path("locked").asBoolean(false)));

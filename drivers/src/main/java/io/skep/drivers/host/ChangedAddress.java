@@ -13,6 +13,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -27,6 +29,17 @@ record ChangedAddress(MachineIdentity identity) {
     private static final String ADDRESS = "address";
     private static final String PATH = "settings[\"address\"]";
 
+    /** The address in a driver's settings, and the new one in observed values. */
+    private record Location(
+            Optional<String> address,
+            @Named(Observed.MOVED_TO) Optional<String> movedTo) {
+        private static final SpecReader<Location> READER = SpecReader.of(Location.class);
+
+        static Location of(Entries values) {
+            return READER.read(values);
+        }
+    }
+
     /**
      * Returns the observation with the endpoint at the configured address if the machine is there, and unchanged if the
      * address is the same or belongs to another machine. The host is unreachable if nothing answers at either address,
@@ -38,11 +51,11 @@ record ChangedAddress(MachineIdentity identity) {
         HostSpec stored = HostSpec.of(host, target.spec());
         HostSpec desired = HostSpec.of(host, target.desired().orElse(target.spec()));
         Driver driver = Drivers.named(stored.driver());
-        Optional<String> address = Values.textOf(desired.settings(), ADDRESS);
+        Optional<String> address = Location.of(desired.settings()).address();
         if (!driver.adopts()
                 || !desired.driver().equals(stored.driver())
                 || address.isEmpty()
-                || address.equals(Values.textOf(stored.settings(), ADDRESS))
+                || address.equals(Location.of(stored.settings()).address())
                 || context.outputs(host.node()).entries().isEmpty()) {
             return atStoredAddress;
         }
@@ -80,7 +93,7 @@ record ChangedAddress(MachineIdentity identity) {
 
     /** Returns the differences, in which the address of a recognized machine no longer forces a replacement. */
     static List<Difference> revise(List<Difference> differences, Entries observed) {
-        boolean recognized = Values.textOf(observed, Observed.MOVED_TO).isPresent();
+        boolean recognized = Location.of(observed).movedTo().isPresent();
         return differences.stream()
                 .map(difference -> recognized && difference.path().equals(PATH) ? difference.inPlace() : difference)
                 .toList();
@@ -89,7 +102,7 @@ record ChangedAddress(MachineIdentity identity) {
     /** Returns the warning for a recognized machine. It tells how to proceed if the rest of the plan is refused. */
     static List<Diagnostic> warnings(Address host, Observed observed) {
         return observed instanceof Observed.Present(Entries values, Entries _)
-                ? Values.textOf(values, Observed.MOVED_TO).stream()
+                ? Location.of(values).movedTo().stream()
                         .map(address -> Diagnostic.warning(
                                         "Host has a new address",
                                         host + " is the same machine at " + address + ", so it is not replaced.")

@@ -10,14 +10,12 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks a destroy of a topology that has never been applied according to its state. If the real state was lost, the
@@ -35,9 +33,8 @@ public record EmptyStateGuard(OperationContext context, Topology topology, Strin
         State emptyState =
                 OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
-                .flatMap(resource -> resource.address().is(Kinds.HOST)
-                        ? Values.textOf(resource.spec(), "driver").stream()
-                        : Stream.empty())
+                .filter(resource -> resource.address().is(Kinds.HOST))
+                .map(resource -> HostSpec.Stored.of(resource.spec()).driver())
                 .collect(Collectors.toSet());
         TaggedHosts tagged = TaggedHosts.of(HostAccess.of(context, emptyState).readContext(), drivers::contains);
         if (!tagged.hosts().isEmpty()) {

@@ -1,6 +1,8 @@
 package io.skep.drivers.host;
 
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -29,6 +31,14 @@ enum HostKeyStage {
     private static final String NEXT_KEY = "next_host_key";
     private static final String KNOWN_HOSTS = "known_hosts";
 
+    private record Keys(Value id, @Named(OUTPUT) String stage, Optional<String> hostKey, Optional<String> nextHostKey) {
+        private static final SpecReader<Keys> READER = SpecReader.of(Keys.class);
+
+        static Keys of(Entries values) {
+            return READER.read(values);
+        }
+    }
+
     private final String storedName;
 
     HostKeyStage(String storedName) {
@@ -36,7 +46,7 @@ enum HostKeyStage {
     }
 
     static HostKeyStage of(Entries outputs) {
-        String name = Values.textOf(outputs, OUTPUT).orElse("");
+        String name = Keys.of(outputs).stage();
         return Arrays.stream(values())
                 .filter(stage -> stage.storedName.equals(name))
                 .findFirst()
@@ -48,7 +58,7 @@ enum HostKeyStage {
         if (of(stored) == FIRST) {
             return reported;
         }
-        if (!reported.get("id").equals(stored.get("id"))) {
+        if (!Keys.of(reported).id().equals(Keys.of(stored).id())) {
             return reported.with(OUTPUT, Value.NOTHING).with(NEXT_KEY, Value.NOTHING);
         }
         return reported.with(OUTPUT, stored.get(OUTPUT))
@@ -64,13 +74,13 @@ enum HostKeyStage {
 
     /** Returns the outputs that record a generated key. */
     static Entries generated(HostTrust.EitherKey keys, Entries stored) {
-        String current = Values.textOf(stored, KEY).orElse(keys.current());
+        String current = Keys.of(stored).hostKey().orElse(keys.current());
         return GENERATED.trusting(Entries.NONE, Values.text(current), Values.text(keys.next()));
     }
 
     /** Returns the key that was generated but is not known to be active yet. */
     static Optional<String> nextKey(Entries outputs) {
-        return Values.textOf(outputs, NEXT_KEY);
+        return Keys.of(outputs).nextHostKey();
     }
 
     /** Returns the outputs with the new key as the only trusted one. */

@@ -70,7 +70,10 @@ public final class HostPaths {
         Map<Address, Entries> access = new HashMap<>();
         for (ResourceState host : hosts) {
             Entries spec = configured.get(host.address());
-            if (spec != null && spec.get("driver").equals(host.spec().get("driver"))) {
+            if (spec != null
+                    && HostSpec.Stored.of(spec)
+                            .driver()
+                            .equals(HostSpec.Stored.of(host.spec()).driver())) {
                 access.put(host.address(), overlayPaths(accessOf(host.spec()), accessOf(spec), replacements));
             }
         }
@@ -180,11 +183,11 @@ public final class HostPaths {
     }
 
     private static Entries accessOf(Entries spec) {
-        return Values.entriesOf(spec, ACCESS);
+        return HostSpec.Stored.of(spec).access();
     }
 
     /**
-     * Returns the jump blocks. The generic driver repeats the block; the aws driver has one. Sensitive blocks are
+     * Returns the jump blocks. The generic driver repeats the block; a cloud driver has one. Sensitive blocks are
      * skipped.
      */
     private static List<Entries> jumps(Entries settings) {

@@ -5,11 +5,13 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,7 +22,7 @@ import java.util.TreeMap;
  * @param name the host's name
  * @param settings the driver's settings, with both maps merged
  */
-record HostSpec(String driver, String name, Entries settings) {
+public record HostSpec(String driver, String name, Entries settings) {
 
     /** The attribute that is true once an exposed host key has been replaced. Other hosts do not have it. */
     static final String HOST_KEY_REPLACED = "host_key_replaced";
@@ -40,17 +42,32 @@ record HostSpec(String driver, String name, Entries settings) {
                     Values.bool(true),
                     "Whether the host is running, fully created and in the state."));
 
+    /** A spec as the planner compares and stores it. */
+    public record Stored(
+            String driver, Optional<String> name, Entries settings, Entries access, boolean hostKeyReplaced) {
+        private static final SpecReader<Stored> READER = SpecReader.of(Stored.class, SCHEMA);
+
+        public static Stored of(Entries spec) {
+            return READER.read(spec);
+        }
+
+        /** Returns the driver's settings, with both maps merged. */
+        public Entries merged() {
+            return settings.overlaidWith(access);
+        }
+    }
+
     private static Type anyMapType() {
         return new Type.MapOf(new Type.Anything(), false);
     }
 
     /** Parses the output of {@link #toEntries}. */
     static HostSpec of(Address address, Entries spec) {
-        return new HostSpec(
-                Values.textOf(spec, "driver")
-                        .orElseThrow(() -> new IllegalArgumentException(address + " has no driver")),
-                Values.textOf(spec, "name").orElse(address.name()),
-                Values.entriesOf(spec, "settings").overlaidWith(Values.entriesOf(spec, "access")));
+        Stored stored = Stored.of(spec);
+        if (stored.driver().isEmpty()) {
+            throw new IllegalArgumentException(address + " has no driver");
+        }
+        return new HostSpec(stored.driver(), stored.name().orElse(address.name()), stored.merged());
     }
 
     /**
@@ -59,14 +76,15 @@ record HostSpec(String driver, String name, Entries settings) {
      * another resource and is not known yet, the stored access is used.
      */
     static Entries settingsForRefresh(RefreshTarget target) {
-        Entries stored = target.spec();
+        Stored stored = Stored.of(target.spec());
         Entries access = target.desired()
-                .filter(desired -> desired.get("driver").equals(stored.get("driver")))
-                .map(desired -> Values.entriesOf(desired, "access"))
+                .map(Stored::of)
+                .filter(desired -> desired.driver().equals(stored.driver()))
+                .map(Stored::access)
                 .filter(desired ->
                         OpaqueValues.origins(desired.entries().values()).isEmpty())
-                .orElseGet(() -> Values.entriesOf(stored, "access"));
-        return Values.entriesOf(stored, "settings").overlaidWith(access);
+                .orElse(stored.access());
+        return stored.settings().overlaidWith(access);
     }
 
     /**

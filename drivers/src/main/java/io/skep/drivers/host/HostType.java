@@ -39,6 +39,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -66,12 +67,22 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
      * The drivers whose path settings are converted to portable form, because they are known to resolve paths with
      * {@link Site#path}. Other drivers get their paths as written.
      */
-    private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS = Set.of("generic", "aws");
+    private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS =
+            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack");
 
     /**
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
      */
     private static final String RESTARTED_BY = "restarted_by";
+
+    /** What this type reads from a {@code host} block. */
+    private record Block(Entries driver, Optional<String> name, Optional<Entries> engine) {
+        private static final SpecReader<Block> READER = SpecReader.of(Block.class);
+
+        static Block of(Entries values) {
+            return READER.read(values);
+        }
+    }
 
     private final ChangedAddress changedAddress;
 
@@ -104,7 +115,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     private static Resource resource(EvaluatedBlock block, boolean simulated) {
         Map.Entry<String, Value> driverBlock =
-                Values.entriesOf(block.body(), "driver").entries().firstEntry();
+                Block.of(block.body()).driver().entries().firstEntry();
         if (driverBlock == null) {
             throw new IllegalArgumentException(block.address() + " has no driver block; the schema must require it");
         }
@@ -119,7 +130,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         // A host without an engine runs no containers, and skep may have no route to it.
-        boolean replacesHostKey = block.body().get("engine") instanceof Entries
+        boolean replacesHostKey = Block.of(block.body()).engine().isPresent()
                 && Drivers.named(spec.driver()).exposesHostKey();
         Entries values = spec.toEntries(true);
         return new Resource(
@@ -171,7 +182,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
      * else its label.
      */
     public static String nameOf(EvaluatedBlock block) {
-        return Values.textOf(block.body(), "name").orElse(block.address().label());
+        return Block.of(block.body()).name().orElse(block.address().label());
     }
 
     @Override
@@ -409,7 +420,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     private static List<Step> hostKeySteps(Address address, Entries after) {
         String name = HostSpec.of(address, after).name();
-        return Values.boolOf(after, HostSpec.HOST_KEY_REPLACED).orElse(false)
+        return HostSpec.Stored.of(after).hostKeyReplaced()
                 ? List.of(new GenerateHostKey(address, name), new ActivateHostKey(address, name))
                 : List.of();
     }
@@ -436,12 +447,18 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
-                "CreateHost", CreateHost.class,
-                "DestroyHost", DestroyHost.class,
-                "GenerateHostKey", GenerateHostKey.class,
-                "ActivateHostKey", ActivateHostKey.class,
-                "ReachHost", AwaitSsh.class,
-                "PowerHost", PowerHost.class);
+                "CreateHost",
+                CreateHost.class,
+                "DestroyHost",
+                DestroyHost.class,
+                "GenerateHostKey",
+                GenerateHostKey.class,
+                "ActivateHostKey",
+                ActivateHostKey.class,
+                "ReachHost",
+                AwaitSsh.class,
+                "PowerHost",
+                PowerHost.class);
     }
 
     /** Drops the message's final period, because the reason is embedded in other sentences. */

@@ -5,8 +5,8 @@ import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -86,7 +86,7 @@ record LocalHostKeys(Path directory, Path dataDirectory) {
 
     /** The driver's ID tells a host from an earlier one with the same name. */
     private static String prefix(Entries outputs) {
-        return Values.textOf(outputs, "id").orElseThrow() + "\n";
+        return HostOutputs.of(outputs).id().orElseThrow() + "\n";
     }
 
     private Path file(String name) {

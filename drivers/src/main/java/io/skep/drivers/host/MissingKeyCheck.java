@@ -9,9 +9,9 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,6 +28,10 @@ import java.util.stream.Stream;
  * @param hasAgent whether the environment names an SSH agent, which may hold a key that has no file
  */
 public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
+    private record Login(Optional<String> key, Value agent, Value password, Value extraKeys) {}
+
+    private static final SpecReader<Login> LOGIN = SpecReader.of(Login.class);
+
     /**
      * Checks every host in the state. A missing key is tolerated only if the host no longer exists, or if the plan
      * removes it without logging in.
@@ -81,11 +85,10 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
     }
 
     private Optional<Path> missingUserKey(Entries outputs) {
+        Login login = LOGIN.read(outputs);
         boolean hasOtherCredentials = hasAgent
-                || Stream.of("agent", "password", LocalPaths.EXTRA_KEYS)
-                        .anyMatch(name -> !(outputs.get(name) instanceof Value.Nothing));
-        return Values.textOf(outputs, "key")
-                .map(paths::resolve)
-                .filter(key -> !hasOtherCredentials && Files.notExists(key));
+                || !Stream.of(login.agent(), login.password(), login.extraKeys())
+                        .allMatch(Value.NOTHING::equals);
+        return login.key().map(paths::resolve).filter(key -> !hasOtherCredentials && Files.notExists(key));
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.apply.Ownership;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,56 +44,55 @@ final class LabCommands {
     private LabCommands() {}
 
     /** Prints the engine's endpoint without contacting the engine. */
-    static DockerCommand engineEndpoint() {
-        return DockerCommand.of("context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
+    static ToolCommand engineEndpoint() {
+        return docker("context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
     }
 
     /** Lists all containers with their ownership labels. Succeeds with no output if there are none. */
-    static DockerCommand listContainers() {
-        return DockerCommand.of("ps", "--all", "--no-trunc", "--format", LABELS_FORMAT + "{{.Names}}");
+    static ToolCommand listContainers() {
+        return docker("ps", "--all", "--no-trunc", "--format", LABELS_FORMAT + "{{.Names}}");
     }
 
     /** Lists the networks whose name contains the given text, with their ownership labels. */
-    static DockerCommand listNetworks(String name) {
-        return DockerCommand.of(
+    static ToolCommand listNetworks(String name) {
+        return docker(
                 "network", "ls", "--no-trunc", "--filter", "name=" + name, "--format", LABELS_FORMAT + "{{.Name}}");
     }
 
-    static DockerCommand inspectSubnet(String network) {
-        return DockerCommand.of("network", "inspect", "--format", "{{range .IPAM.Config}}{{.Subnet}}{{end}}", network);
+    static ToolCommand inspectSubnet(String network) {
+        return docker("network", "inspect", "--format", "{{range .IPAM.Config}}{{.Subnet}}{{end}}", network);
     }
 
-    static DockerCommand createNetwork(String name, HostTag tag, Optional<String> subnet) {
-        DockerCommand command =
-                DockerCommand.of("network", "create", "--driver", "bridge").with(labelFlags(tag, Map.of()));
+    static ToolCommand createNetwork(String name, HostTag tag, Optional<String> subnet) {
+        ToolCommand command = docker("network", "create", "--driver", "bridge").with(labelFlags(tag, Map.of()));
         return subnet.map(range -> command.with("--subnet", range))
                 .orElse(command)
                 .with(name);
     }
 
-    static DockerCommand removeNetwork(String id) {
-        return DockerCommand.of("network", "rm", id);
+    static ToolCommand removeNetwork(String id) {
+        return docker("network", "rm", id);
     }
 
     /** Disconnects a container, running or not, from a network. */
-    static DockerCommand disconnect(String network, String container) {
-        return DockerCommand.of("network", "disconnect", "--force", network, container);
+    static ToolCommand disconnect(String network, String container) {
+        return docker("network", "disconnect", "--force", network, container);
     }
 
-    static DockerCommand connect(String network, String container) {
-        return DockerCommand.of("network", "connect", network, container);
+    static ToolCommand connect(String network, String container) {
+        return docker("network", "connect", network, container);
     }
 
     /** Inspects a container, printing one {@code key=value} property per line. */
-    static DockerCommand inspect(String id) {
-        return DockerCommand.of("inspect", "--type", "container", "--format", INSPECT_FORMAT, id);
+    static ToolCommand inspect(String id) {
+        return docker("inspect", "--type", "container", "--format", INSPECT_FORMAT, id);
     }
 
     /**
      * Creates the container without starting it. The container runs as long as its systemd does, and restarts when the
      * host reboots.
      */
-    static DockerCommand create(ContainerSpec spec) {
+    static ToolCommand create(ContainerSpec spec) {
         List<String> args = new ArrayList<>(List.of("create", "--name", spec.container, "--hostname", spec.tag.name()));
         TreeMap<String, String> extraLabels = new TreeMap<>();
         extraLabels.put(HOST_KEY_LABEL, spec.hostKey);
@@ -122,7 +122,7 @@ final class LabCommands {
             args.addAll(List.of("--publish", "22"));
         }
         args.add(spec.image);
-        return new DockerCommand(args, Optional.empty(), Duration.ofMinutes(2));
+        return docker().with(args);
     }
 
     /**
@@ -196,63 +196,62 @@ final class LabCommands {
     }
 
     /** Extracts a tar archive from standard input into a container, which need not be running. */
-    static DockerCommand extractTar(String id, byte[] tar) {
-        return DockerCommand.of("cp", "-", id + ":/").withInput(tar);
+    static ToolCommand extractTar(String id, byte[] tar) {
+        return docker("cp", "-", id + ":/").withInput(tar);
     }
 
-    static DockerCommand start(String id) {
-        return DockerCommand.of("start", id);
+    static ToolCommand start(String id) {
+        return docker("start", id);
     }
 
     /** Shuts the host down gracefully, allowing time for its engine to stop its own containers. */
-    static DockerCommand stop(String id) {
-        return DockerCommand.of("stop", "-t", "60", id);
+    static ToolCommand stop(String id) {
+        return docker("stop", "-t", "60", id);
     }
 
     /**
      * Stops the container immediately. Unlike {@code docker kill}, this succeeds if the container has already exited.
      */
-    static DockerCommand kill(String id) {
-        return DockerCommand.of("stop", "-t", "0", id);
+    static ToolCommand kill(String id) {
+        return docker("stop", "-t", "0", id);
     }
 
-    static DockerCommand restart(String id) {
-        return DockerCommand.of("restart", id);
+    static ToolCommand restart(String id) {
+        return docker("restart", id);
     }
 
-    static DockerCommand unpause(String id) {
-        return DockerCommand.of("unpause", id);
+    static ToolCommand unpause(String id) {
+        return docker("unpause", id);
     }
 
-    static DockerCommand tailLogs(String id) {
-        return DockerCommand.of("logs", "--tail", "10", id);
+    static ToolCommand tailLogs(String id) {
+        return docker("logs", "--tail", "10", id);
     }
 
     /** Prints the container's logs since the given timestamp, which is that of its last start. */
-    static DockerCommand logsSince(String timestamp, String id) {
-        return DockerCommand.of("logs", "--since", timestamp, id);
+    static ToolCommand logsSince(String timestamp, String id) {
+        return docker("logs", "--since", timestamp, id);
     }
 
     /** Removes a container, running or not, with its anonymous volumes. */
-    static DockerCommand remove(String id) {
-        return DockerCommand.of("rm", "--force", "--volumes", id);
+    static ToolCommand remove(String id) {
+        return docker("rm", "--force", "--volumes", id);
     }
 
-    static DockerCommand findImage(String name) {
-        return DockerCommand.of("image", "ls", "--quiet", name);
+    static ToolCommand findImage(String name) {
+        return docker("image", "ls", "--quiet", name);
     }
 
     /** Builds an image from a Dockerfile on standard input, without a build context. */
-    static DockerCommand build(String name, String dockerfile, boolean downloads) {
-        List<String> args =
-                List.of("build", "--quiet", "--force-rm", "--network", downloads ? "host" : "none", "--tag", name, "-");
-        return new DockerCommand(
-                args, Optional.of(dockerfile.getBytes(StandardCharsets.UTF_8)), Duration.ofMinutes(10));
+    static ToolCommand build(String name, String dockerfile, boolean downloads) {
+        return docker("build", "--quiet", "--force-rm", "--network", downloads ? "host" : "none", "--tag", name, "-")
+                .withInput(dockerfile.getBytes(StandardCharsets.UTF_8))
+                .withTimeout(Duration.ofMinutes(10));
     }
 
     /** Runs a container that succeeds only if the engine grants the capabilities. */
-    static DockerCommand probeCapabilities(String image, List<String> capabilities) {
-        DockerCommand command = DockerCommand.of("run", "--rm", "--network", "none");
+    static ToolCommand probeCapabilities(String image, List<String> capabilities) {
+        ToolCommand command = docker("run", "--rm", "--network", "none");
         for (String name : capabilities) {
             command = command.with("--cap-add", name);
         }
@@ -267,5 +266,9 @@ final class LabCommands {
         List<String> args = new ArrayList<>();
         labels.forEach((key, value) -> args.addAll(List.of("--label", key + "=" + value)));
         return args;
+    }
+
+    static ToolCommand docker(String... args) {
+        return ToolCommand.of("docker", args);
     }
 }

@@ -2,6 +2,7 @@ package io.skep.drivers.lab;
 
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
@@ -21,7 +22,7 @@ record LabContainers(List<LabeledObject> all) {
 
     /** Throws {@link ForeignHost} if another container has the name that the host's container would have. */
     void checkNameAvailable(HostTag tag) {
-        String name = nameFor(tag);
+        String name = HostLabels.localName(tag);
         for (LabeledObject container : all) {
             if (container.name().equals(name) && !container.matches(tag)) {
                 throw new ForeignHost("A container named " + name + " already exists, and " + container.describeOwner()
@@ -33,15 +34,5 @@ record LabContainers(List<LabeledObject> all) {
 
     boolean hasNoneOwnedBy(Ownership owner) {
         return all.stream().noneMatch(container -> container.belongsTo(owner));
-    }
-
-    /** Returns the name of a host's container: {@code <topology>-<host>}. */
-    static String nameFor(HostTag tag) {
-        return sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name());
-    }
-
-    /** Replaces the characters that Docker does not allow in a name with dashes. */
-    static String sanitizeName(String name) {
-        return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
 }

@@ -8,13 +8,16 @@ import io.skep.drivers.LocalSetup;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
+import io.skep.drivers.SshKey;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.SshReadiness;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +42,7 @@ public final class LabDriver implements Driver, PowerControl {
 
     /** Creates a driver for the engine that this machine's docker CLI uses. */
     public LabDriver() {
-        this(new DockerProcess(), SshReadiness.DEFAULT);
+        this(new DockerCli.Installed(), SshReadiness.DEFAULT);
     }
 
     LabDriver(DockerCli docker, SshReadiness sshReadiness) {
@@ -157,8 +160,7 @@ public final class LabDriver implements Driver, PowerControl {
         }
         String id = existing.isPresent()
                 ? restore(existing.get(), site, tag, settings)
-                : new LabHostCreator(docker, engine, images, capabilities, sharedResources(site))
-                        .create(site, tag, settings);
+                : createContainer(engine, site, tag, settings);
         LabHost host = requireRunning(id, tag);
         if (host.kernel() == LabKernel.OWN) {
             new KernelBoot(docker, site).await(host, tag);
@@ -207,7 +209,7 @@ public final class LabDriver implements Driver, PowerControl {
     private String restore(LabHost host, Site site, HostTag tag, LabSettings settings)
             throws RemoteException, InterruptedException {
         if (sharedResources(site).isKeyNew()) {
-            LabHostCreator.authorize(docker, host.id(), sharedResources(site).publicKey());
+            authorize(host.id(), sharedResources(site).publicKey());
         }
         if (host.status().equals("paused")) {
             docker.runChecked(LabCommands.unpause(host.id()));
@@ -271,5 +273,47 @@ public final class LabDriver implements Driver, PowerControl {
 
     private static LoginKey loginKey(Site site) {
         return new LoginKey(site, "lab");
+    }
+
+    /** Creates and starts the host's container, and returns its ID. The run may be killed after any of these actions. */
+    private String createContainer(DockerEndpoint engine, Site site, HostTag tag, LabSettings settings)
+            throws RemoteException, InterruptedException {
+        String image = images.ensure(settings, site);
+        List<String> granted = capabilities.grantedBy(engine, image);
+        SshKey hostKey = SshKey.make(tag.name());
+        String id = sharedResources(site).addHost(tag, settings.subnet(), (network, publicKey) -> {
+            String containerId = docker.runChecked(LabCommands.create(new LabCommands.ContainerSpec(
+                    tag,
+                    settings,
+                    HostLabels.localName(tag),
+                    network,
+                    image,
+                    hostKey.publicLine(),
+                    granted,
+                    !engine.isLocal())));
+            docker.runChecked(LabCommands.extractTar(containerId, keysArchive(hostKey, publicKey)));
+            return containerId;
+        });
+        docker.runChecked(LabCommands.start(id));
+        return id;
+    }
+
+    /** Authorizes a public key to log in to an existing container. */
+    private void authorize(String id, String publicKey) throws RemoteException, InterruptedException {
+        docker.runChecked(LabCommands.extractTar(
+                id, addAuthorizedKey(new TarArchive(), publicKey).toBytes()));
+    }
+
+    private static byte[] keysArchive(SshKey hostKey, String publicKey) {
+        String line = hostKey.publicLine() + "\n";
+        return addAuthorizedKey(new TarArchive(), publicKey)
+                .addFile("etc/ssh/ssh_host_ed25519_key", 0600, hostKey.privateFile())
+                .addFile("etc/ssh/ssh_host_ed25519_key.pub", 0644, line.getBytes(StandardCharsets.US_ASCII))
+                .toBytes();
+    }
+
+    private static TarArchive addAuthorizedKey(TarArchive tar, String publicKey) {
+        return tar.addDirectory("root/.ssh", 0700)
+                .addFile("root/.ssh/authorized_keys", 0600, (publicKey + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import java.util.List;
@@ -31,7 +32,7 @@ record LabeledObject(String id, String topology, String lineage, String address,
      * the topology name.
      */
     Optional<HostTag> hostTag() {
-        String prefix = LabContainers.sanitizeName(topology) + "-";
+        String prefix = HostLabels.sanitizeName(topology) + "-";
         if (topology.isEmpty() || lineage.isEmpty() || !name.startsWith(prefix)) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.skep.drivers.lab;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -42,7 +43,7 @@ final class SharedLabResources {
 
     /** Returns the name of a topology's network. */
     static String networkName(Ownership owner) {
-        return "skep-" + LabContainers.sanitizeName(owner.topology());
+        return "skep-" + HostLabels.sanitizeName(owner.topology());
     }
 
     /** Reconnects a container that was disconnected from the network. */

@@ -3,6 +3,7 @@ package io.skep.drivers.machine;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
@@ -59,12 +60,10 @@ record MachineDirectories(Path storagePath) {
         if (storedTag.equals(Optional.of(tag))) {
             return Optional.of(directory);
         }
-        String ownerAndAdvice = storedTag
-                .map(other -> "it belongs to " + other.address() + " of topology \""
-                        + other.owner().topology() + "\" with lineage "
-                        + other.owner().lineage()
-                        + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
-                .orElse("skep did not create it. Remove it, or");
+        String ownerAndAdvice = HostLabels.describeOwner(storedTag)
+                + (storedTag.isPresent()
+                        ? ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or"
+                        : ". Remove it, or");
         throw new ForeignHost("The directory " + path + " already exists, and " + ownerAndAdvice
                 + " rename this topology with skep { name = \"...\" }.");
     }

@@ -11,10 +11,12 @@ import io.skep.drivers.Tagged;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +71,7 @@ public final class MachineDriver implements Driver, PowerControl {
      */
     @Override
     public List<String> problems(Entries configured) {
-        MachineSettings settings = new MachineSettings(configured);
+        MachineSettings settings = MachineSettings.of(configured);
         Optional<String> plugin = settings.plugin().filter(plugins::isInstalled);
         try {
             return plugin.isEmpty() ? List.of() : settings.validate(flagsOf(plugin.get()));
@@ -127,15 +129,14 @@ public final class MachineDriver implements Driver, PowerControl {
             machine(site, existing.get()).remove();
         }
         directories.createEmpty(tag);
-        MachineSettings settings = new MachineSettings(site.settings());
+        MachineSettings settings = MachineSettings.of(site.settings());
         String plugin = settings.plugin().orElseThrow();
         List<String> problems = settings.validate(flagsOf(plugin));
         if (!problems.isEmpty()) {
             throw new UserError(String.join(" ", problems));
         }
         Entries options = settings.resolveOptions(flagsOf(plugin), environment);
-        return machine(site, new PluginMachineCreator(plugins, directories, plugin, options).create(site, tag))
-                .start();
+        return machine(site, createWithPlugin(site, tag, plugin, options)).start();
     }
 
     @Override
@@ -169,6 +170,35 @@ public final class MachineDriver implements Driver, PowerControl {
             }
         } catch (ForeignHost e) {
             // The directory belongs to something else, so this host does not exist.
+        }
+    }
+
+    /**
+     * Creates the machine and returns its directory. The plugin's config is saved before creation starts and whenever
+     * it changes.
+     */
+    private MachineDirectory createWithPlugin(Site site, HostTag tag, String pluginName, Entries options)
+            throws RemoteException, InterruptedException {
+        MachineDirectory directory = MachineDirectory.create(
+                directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(pluginName)));
+        try (Plugin runningPlugin = plugins.start(pluginName, site::say)) {
+            runningPlugin.loadConfig(JsonEncoder.encode(Entries.of(Map.of(
+                    "MachineName",
+                    Values.text(directory.name()),
+                    "StorePath",
+                    Values.text(directories.storagePath().toString())))));
+            runningPlugin.configure(options);
+            runningPlugin.preCreateCheck();
+            MachineDirectory inProgress = directory.saveMetadata(Entries.of(Map.of(
+                    MachineMetadata.CONFIG, Values.text(runningPlugin.config()),
+                    MachineMetadata.PROCESS, runningPlugin.processIdentity())));
+            runningPlugin.createOrRemove(
+                    config -> inProgress.saveMetadata(Entries.NONE.with(MachineMetadata.CONFIG, Values.text(config))),
+                    inProgress::clear);
+            return inProgress.saveMetadata(Entries.of(Map.of(
+                    MachineMetadata.CONFIG, Values.text(runningPlugin.config()),
+                    MachineMetadata.PROCESS, Entries.NONE,
+                    MachineMetadata.CREATED, Values.bool(true))));
         }
     }
 }

@@ -1,13 +1,15 @@
 package io.skep.drivers.machine;
 
 import io.skep.drivers.vm.MachineDirectory;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value.Entries;
 
 /**
  * The keys that the machine driver stores in a machine's directory in addition to its owner. The plugin keeps its own
  * files there too.
  */
-final class MachineMetadata {
+record MachineMetadata(@Named(MachineMetadata.CREATED) boolean created, Entries process) {
 
     static final String PLUGIN = "plugin";
 
@@ -22,10 +24,14 @@ final class MachineMetadata {
 
     static final String HOST_KEY = "host_key";
 
-    private MachineMetadata() {}
+    private static final SpecReader<MachineMetadata> READER = SpecReader.of(MachineMetadata.class);
+
+    static MachineMetadata of(MachineDirectory directory) {
+        return READER.read(directory.metadata());
+    }
 
     /** Returns whether the machine was fully created. */
     static boolean isCreated(MachineDirectory directory) {
-        return Values.boolOf(directory.metadata(), CREATED).orElse(false);
+        return of(directory).created();
     }
 }

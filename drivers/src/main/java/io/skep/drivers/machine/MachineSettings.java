@@ -1,9 +1,11 @@
 package io.skep.drivers.machine;
 
-import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.replacing;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.OpaqueValues;
@@ -17,19 +19,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Typed access to the settings of a {@code driver "machine" {}} block. */
-record MachineSettings(Entries entries) {
+record MachineSettings(Optional<String> plugin, Entries options) {
 
     static final String PLUGIN = "plugin";
     private static final String OPTIONS = "options";
 
     static final Schema SCHEMA = Schema.of(
-            required(PLUGIN, new Type.Text(), "The plugin's name, such as linode for docker-machine-driver-linode.")
+            required(PLUGIN, TEXT, "The plugin's name, such as linode for docker-machine-driver-linode.")
                     .replacing(),
-            optional(
-                            OPTIONS,
-                            new Type.MapOf(new Type.Anything(), false),
-                            "The plugin's docker-machine create flags, such as { linode-region = \"eu-west\" }.")
-                    .replacing());
+            replacing(
+                    OPTIONS,
+                    new Type.MapOf(new Type.Anything(), false),
+                    "The plugin's docker-machine create flags, such as { linode-region = \"eu-west\" }."));
+
+    private static final SpecReader<MachineSettings> READER = SpecReader.of(MachineSettings.class, SCHEMA);
 
     /** The flags that Docker Machine passes to every plugin in addition to the plugin's own. Some plugins read them. */
     private static final List<PluginFlag> COMMON_FLAGS = List.of(
@@ -42,12 +45,8 @@ record MachineSettings(Entries entries) {
         return new PluginFlag(name, kind, List.of(), defaultValue, "");
     }
 
-    Optional<String> plugin() {
-        return Values.textOf(entries, PLUGIN);
-    }
-
-    private Entries options() {
-        return Values.entriesOf(entries, OPTIONS);
+    static MachineSettings of(Entries settings) {
+        return READER.read(settings);
     }
 
     /**

@@ -87,8 +87,10 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
             String key = hostKeyScanner.fetch(sshAccess.address(), sshAccess.port());
             String storedKey = directory.metadataValue(MachineMetadata.HOST_KEY);
             MachineDirectory updated = directory.saveMetadata(Entries.of(Map.of(
-                    MachineMetadata.CONFIG, Values.text(plugin.config()),
-                    MachineMetadata.HOST_KEY, Values.text(storedKey.isEmpty() ? key : storedKey))));
+                    MachineMetadata.CONFIG,
+                    Values.text(plugin.config()),
+                    MachineMetadata.HOST_KEY,
+                    Values.text(storedKey.isEmpty() ? key : storedKey))));
             return new PluginManagedMachine(plugins, hostKeyScanner, site, updated).observe(plugin);
         }
     }
@@ -138,7 +140,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     private MachineDirectory markIncomplete() throws InterruptedException {
         Entries updates =
                 Entries.of(Map.of(MachineMetadata.CREATED, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
-        Entries process = Values.entriesOf(directory.metadata(), MachineMetadata.PROCESS);
+        Entries process = MachineMetadata.of(directory).process();
         if (!process.equals(Entries.NONE)) {
             Optional<String> finalConfig = plugins.terminateOrphan(process);
             if (finalConfig.isPresent()) {

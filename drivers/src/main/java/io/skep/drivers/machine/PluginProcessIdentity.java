@@ -1,5 +1,7 @@
 package io.skep.drivers.machine;
 
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -13,15 +15,13 @@ import java.util.Optional;
  * @param startTime the start time, which is needed because process IDs are reused
  * @param address the address that the plugin listens on
  */
-record PluginProcessIdentity(long pid, String startTime, String address) {
+record PluginProcessIdentity(long pid, @Named("started") String startTime, String address) {
 
     private static final int TIMEOUT_SECONDS = 15;
+    private static final SpecReader<PluginProcessIdentity> READER = SpecReader.of(PluginProcessIdentity.class);
 
     static PluginProcessIdentity of(Entries entries) {
-        return new PluginProcessIdentity(
-                Values.longOf(entries, "pid").orElse(0L),
-                Values.textOf(entries, "started").orElse(""),
-                Values.textOf(entries, "address").orElse(""));
+        return READER.read(entries);
     }
 
     Entries toEntries() {

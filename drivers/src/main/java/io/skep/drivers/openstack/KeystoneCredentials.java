@@ -36,10 +36,8 @@ record KeystoneCredentials(Map<String, String> variables) {
                 .or(() -> variable("OS_APPLICATION_CREDENTIAL_SECRET"))
                 .isPresent()) {
             Map<String, Object> credential = Map.of(
-                    "id",
-                    require("OS_APPLICATION_CREDENTIAL_ID"),
-                    "secret",
-                    require("OS_APPLICATION_CREDENTIAL_SECRET"));
+                    "id", require("OS_APPLICATION_CREDENTIAL_ID"),
+                    "secret", require("OS_APPLICATION_CREDENTIAL_SECRET"));
             // An application credential is bound to one project, so the request has no scope.
             return unscopedRequest(
                     Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));

@@ -1,11 +1,8 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.HostTag;
-import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.remote.RemoteException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,46 +16,30 @@ import tools.jackson.databind.JsonNode;
 record NeutronPorts(OpenStackClient client) {
 
     Optional<JsonNode> find(HostTag tag) throws RemoteException, InterruptedException {
-        return findByDescription(tag, "/ports", "ports").stream().findFirst();
+        return client.findByDescription(OpenStackMetadata.description(tag), "/ports", "ports").stream()
+                .findFirst();
     }
 
     Optional<JsonNode> findFloatingIp(HostTag tag) throws RemoteException, InterruptedException {
-        return findByDescription(tag, "/floatingips", "floatingips").stream().findFirst();
-    }
-
-    private List<JsonNode> findByDescription(HostTag tag, String path, String field)
-            throws RemoteException, InterruptedException {
-        String description = OpenStackMetadata.description(tag);
-        return client
-                .list(
-                        ServiceType.NETWORK,
-                        path + "?description=" + URLEncoder.encode(description, StandardCharsets.UTF_8),
-                        field)
-                .stream()
-                .filter(resource -> resource.path("description").asString("").equals(description))
-                .toList();
+        return client.findByDescription(OpenStackMetadata.description(tag), "/floatingips", "floatingips").stream()
+                .findFirst();
     }
 
     /** Creates the host's port if it is missing, puts it in exactly the given security groups, and returns its ID. */
     String ensure(HostTag tag, String networkId, List<String> groupIds) throws RemoteException, InterruptedException {
-        Map<String, Object> request = Map.of(
-                "network_id",
-                networkId,
-                "name",
-                HostLabels.machineName(tag),
-                "description",
-                OpenStackMetadata.description(tag),
-                "security_groups",
-                groupIds);
+        Map<String, Object> request = Map.ofEntries(
+                Map.entry("network_id", networkId),
+                Map.entry("name", HostLabels.machineName(tag)),
+                Map.entry("description", OpenStackMetadata.description(tag)),
+                Map.entry("security_groups", groupIds));
         JsonNode port = client.findOrCreate(
                 () -> find(tag),
-                () -> client.post(ServiceType.NETWORK, "/ports", Map.of("port", request))
-                        .path("port"));
+                () -> client.post("/ports", Map.of("port", request)).path("port"));
         String id = port.path("id").asString("");
         TreeSet<String> currentGroups = new TreeSet<>();
         port.path("security_groups").forEach(group -> currentGroups.add(group.asString("")));
         if (!currentGroups.equals(new TreeSet<>(groupIds))) {
-            client.put(ServiceType.NETWORK, "/ports/" + id, Map.of("port", Map.of("security_groups", groupIds)));
+            client.put("/ports/" + id, Map.of("port", Map.of("security_groups", groupIds)));
         }
         return id;
     }
@@ -68,11 +49,9 @@ record NeutronPorts(OpenStackClient client) {
                 "floating_network_id", poolId, "port_id", portId, "description", OpenStackMetadata.description(tag));
         JsonNode floatingIp = client.findOrCreate(
                 () -> findFloatingIp(tag),
-                () -> client.post(ServiceType.NETWORK, "/floatingips", Map.of("floatingip", request))
-                        .path("floatingip"));
+                () -> client.post("/floatingips", Map.of("floatingip", request)).path("floatingip"));
         if (!floatingIp.path("port_id").asString("").equals(portId)) {
             client.put(
-                    ServiceType.NETWORK,
                     "/floatingips/" + floatingIp.path("id").asString(""),
                     Map.of("floatingip", Map.of("port_id", portId)));
         }
@@ -88,8 +67,8 @@ record NeutronPorts(OpenStackClient client) {
 
     private void removeByDescription(HostTag tag, String path, String field)
             throws RemoteException, InterruptedException {
-        for (JsonNode resource : findByDescription(tag, path, field)) {
-            client.delete(ServiceType.NETWORK, path + "/" + resource.path("id").asString(""));
+        for (JsonNode resource : client.findByDescription(OpenStackMetadata.description(tag), path, field)) {
+            client.delete(path + "/" + resource.path("id").asString(""));
         }
     }
 }

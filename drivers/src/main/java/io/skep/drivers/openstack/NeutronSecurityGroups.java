@@ -1,12 +1,12 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.openstack.OpenStackClient.ServiceType;
+import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudPorts;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,19 +19,10 @@ import tools.jackson.databind.JsonNode;
  */
 record NeutronSecurityGroups(OpenStackClient client) {
 
-    /** The ports that swarm nodes need among themselves: cluster management, gossip and overlay networks. */
-    private static final List<OpenPorts> SWARM_PORTS = List.of(
-            new OpenPorts("tcp", 2377, 2377, ""),
-            new OpenPorts("tcp", 7946, 7946, ""),
-            new OpenPorts("udp", 7946, 7946, ""),
-            new OpenPorts("udp", 4789, 4789, ""));
-
     Optional<JsonNode> find(Ownership owner) throws RemoteException, InterruptedException {
-        String description = URLEncoder.encode(OpenStackMetadata.description(owner), StandardCharsets.UTF_8);
         return client
-                .list(ServiceType.NETWORK, "/security-groups?description=" + description, "security_groups")
+                .findByDescription(OpenStackMetadata.description(owner), "/security-groups", "security_groups")
                 .stream()
-                .filter(group -> group.path("description").asString("").equals(OpenStackMetadata.description(owner)))
                 .findFirst();
     }
 
@@ -41,7 +32,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
         return client.findOrCreate(
                         () -> find(owner),
-                        () -> client.post(ServiceType.NETWORK, "/security-groups", Map.of("security_group", group))
+                        () -> client.post("/security-groups", Map.of("security_group", group))
                                 .path("security_group"))
                 .path("id")
                 .asString("");
@@ -55,43 +46,35 @@ record NeutronSecurityGroups(OpenStackClient client) {
         }
         String id = group.get().path("id").asString("");
         Set<OpenPorts> missing = new HashSet<>(desired);
-        missing.addAll(SWARM_PORTS);
+        missing.addAll(OpenPorts.of(CloudAccess.SWARM));
         for (JsonNode rule : group.get().path("security_group_rules")) {
             if (rule.path("direction").asString("").equals("ingress") && !missing.remove(parseRule(rule, id))) {
-                client.delete(
-                        ServiceType.NETWORK,
-                        "/security-group-rules/" + rule.path("id").asString(""));
+                client.delete("/security-group-rules/" + rule.path("id").asString(""));
             }
         }
-        for (OpenPorts ports : missing) {
-            addRule(id, ports);
+        for (OpenPorts rule : missing) {
+            addRule(id, rule.ports(), rule.source());
         }
     }
 
-    private void addRule(String groupId, OpenPorts ports) throws RemoteException, InterruptedException {
-        TreeMap<String, Object> rule = new TreeMap<>(Map.of(
-                "security_group_id",
-                groupId,
-                "direction",
-                "ingress",
-                "ethertype",
-                ports.isIpv6() ? "IPv6" : "IPv4",
-                "protocol",
-                ports.protocol(),
-                "port_range_min",
-                ports.first(),
-                "port_range_max",
-                ports.last()));
-        if (ports.source().isEmpty()) {
+    private void addRule(String groupId, CloudPorts ports, String source) throws RemoteException, InterruptedException {
+        TreeMap<String, Object> rule = new TreeMap<>(Map.ofEntries(
+                Map.entry("security_group_id", groupId),
+                Map.entry("direction", "ingress"),
+                Map.entry("ethertype", source.contains(":") ? "IPv6" : "IPv4"),
+                Map.entry("protocol", ports.protocol()),
+                Map.entry("port_range_min", ports.first()),
+                Map.entry("port_range_max", ports.last())));
+        if (source.isEmpty()) {
             rule.put("remote_group_id", groupId);
         } else {
-            rule.put("remote_ip_prefix", ports.source());
+            rule.put("remote_ip_prefix", source);
         }
         try {
-            client.post(ServiceType.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
-        } catch (OpenStackApiException e) {
+            client.post("/security-group-rules", Map.of("security_group_rule", rule));
+        } catch (ApiException e) {
             // The rule may already exist, created by a request whose response was lost.
-            if (!e.errorType().equals("SecurityGroupRuleExists")) {
+            if (!e.reason().equals("SecurityGroupRuleExists")) {
                 throw e;
             }
         }
@@ -101,9 +84,10 @@ record NeutronSecurityGroups(OpenStackClient client) {
         boolean fromMembers = rule.path("remote_group_id").asString("").equals(groupId);
         String source = fromMembers ? "" : rule.path("remote_ip_prefix").asString("anybody");
         return new OpenPorts(
-                rule.path("protocol").asString(""),
-                rule.path("port_range_min").asInt(0),
-                rule.path("port_range_max").asInt(0),
+                CloudPorts.of(
+                        rule.path("protocol").asString(""),
+                        rule.path("port_range_min").asInt(0),
+                        rule.path("port_range_max").asInt(0)),
                 source);
     }
 
@@ -112,10 +96,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
         Optional<JsonNode> group = find(owner);
         while (group.isPresent()) {
             try {
-                client.delete(
-                        ServiceType.NETWORK,
-                        "/security-groups/" + group.get().path("id").asString(""));
-            } catch (OpenStackApiException e) {
+                client.delete("/security-groups/" + group.get().path("id").asString(""));
+            } catch (ApiException e) {
                 if (e.status() == 409) {
                     return false;
                 }

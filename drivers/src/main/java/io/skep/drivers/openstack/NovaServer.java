@@ -1,6 +1,5 @@
 package io.skep.drivers.openstack;
 
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -70,22 +69,7 @@ record NovaServer(JsonNode json) {
 
     /** Returns the settings that the server was created with, as stored in its metadata. */
     Entries settings() {
-        TreeMap<String, Value> settings = new TreeMap<>();
-        metadata().entries().forEach((key, text) -> {
-            if (key.startsWith(OpenStackMetadata.SETTING_PREFIX)) {
-                String name = key.substring(OpenStackMetadata.SETTING_PREFIX.length());
-                settings.put(name, OpenStackSettings.parseSetting(name, text));
-            }
-        });
-        return new Entries(settings);
-    }
-
-    Optional<String> setting(String name) {
-        return Optional.ofNullable(metadata().entries().get(OpenStackMetadata.SETTING_PREFIX + name));
-    }
-
-    String user() {
-        return setting("user").orElse(OpenStackSchema.DEFAULT_USER);
+        return OpenStackSettings.STORED.fromMetadata(metadata().entries());
     }
 
     Optional<String> hostKey() {

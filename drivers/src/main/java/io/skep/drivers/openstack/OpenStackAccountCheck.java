@@ -1,7 +1,7 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.CloudAccount;
-import io.skep.drivers.openstack.OpenStackClient.ServiceType;
+import io.skep.drivers.support.ApiException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings)
     private String authenticate() throws RemoteException, InterruptedException {
         try {
             return client.describeProject();
-        } catch (OpenStackApiException e) {
+        } catch (ApiException e) {
             if (e.status() == 401) {
                 throw new UserError(e.getMessage() + " " + KeystoneCredentials.SETUP_ADVICE, e);
             }
@@ -42,7 +42,7 @@ record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings)
             throws RemoteException, InterruptedException {
         try {
             check.run();
-        } catch (OpenStackApiException e) {
+        } catch (ApiException e) {
             if (e.status() != 403) {
                 throw e;
             }
@@ -52,8 +52,7 @@ record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings)
 
     private void checkImageAndFlavor(ResourceLookup lookup, List<String> warnings)
             throws RemoteException, InterruptedException {
-        JsonNode image =
-                settings.text("image").isPresent() ? lookup.findImage(settings.image()) : MissingNode.getInstance();
+        JsonNode image = !settings.image().isEmpty() ? lookup.findImage(settings.image()) : MissingNode.getInstance();
         JsonNode flavor = lookup.findFlavor(settings, image);
         Optional<String> misfit = ResourceLookup.misfit(settings, flavor, image);
         if (misfit.isPresent()) {
@@ -68,11 +67,11 @@ record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings)
     private void checkZone() throws RemoteException, InterruptedException {
         // An administrator may append a compute host to the zone, as in nova:compute-1.
         Optional<String> zone =
-                settings.text("zone").map(text -> text.replaceFirst(":.*", "")).filter(name -> !name.isEmpty());
+                settings.zone().map(text -> text.replaceFirst(":.*", "")).filter(name -> !name.isEmpty());
         if (zone.isEmpty()) {
             return;
         }
-        List<String> zones = client.list(ServiceType.COMPUTE, "/os-availability-zone", "availabilityZoneInfo").stream()
+        List<String> zones = client.list("/os-availability-zone", "availabilityZoneInfo").stream()
                 .filter(info -> info.path("zoneState").path("available").asBoolean(true))
                 .map(info -> info.path("zoneName").asString(""))
                 .toList();
@@ -83,10 +82,10 @@ record OpenStackAccountCheck(OpenStackClient client, OpenStackSettings settings)
 
     private void checkNetworking(ResourceLookup lookup) throws RemoteException, InterruptedException {
         // An absent network may only be unknown yet, so the default is not checked.
-        if (settings.text("network").isPresent()) {
-            lookup.findNetworkId(settings.text("network"));
+        if (settings.network().isPresent()) {
+            lookup.findNetworkId(settings.network());
         }
-        Optional<String> pool = settings.text("floating_pool");
+        Optional<String> pool = settings.floatingPool();
         if (pool.isPresent()) {
             lookup.findFloatingPoolId(pool.get());
         }

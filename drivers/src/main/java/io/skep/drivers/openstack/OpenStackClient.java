@@ -1,99 +1,73 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.support.IdempotentCreate;
+import io.skep.drivers.Site;
+import io.skep.drivers.support.ApiException;
+import io.skep.drivers.support.JsonClient;
+import io.skep.drivers.support.JsonClient.Channel;
+import io.skep.drivers.support.ShortageException;
+import io.skep.drivers.support.Waiting;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.Backoff;
-import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A client for one user and one region of an OpenStack cloud. It authenticates on the first request and again when the
+ * A client for one service in one region of an OpenStack cloud. It authenticates on the first request and again when the
  * token expires. Thread-safe.
+ *
+ * @param keystoneUrl the Keystone URL, with or without {@code /v3}
+ * @param session shared by the clients of all services
+ * @param service the service's type in the Keystone catalog
  */
-final class OpenStackClient {
+record OpenStackClient(
+        String keystoneUrl,
+        KeystoneCredentials credentials,
+        Optional<String> region,
+        Channel channel,
+        AtomicReference<@Nullable Session> session,
+        String service)
+        implements JsonClient {
+    private static final String COMPUTE = "compute";
+    private static final String NETWORK = "network";
 
-    /** An OpenStack service, identified by its type in the Keystone catalog. */
-    enum ServiceType {
-        COMPUTE("compute", ""),
-        NETWORK("network", "/v2.0");
+    private static final String QUOTA_EXCEEDED = "Quota exceeded";
 
-        private final String type;
-        private final String version;
+    record Session(String token, JsonNode catalog, JsonNode project) {}
 
-        ServiceType(String type, String version) {
-            this.type = type;
-            this.version = version;
-        }
+    OpenStackClient {
+        keystoneUrl = keystoneUrl.replaceAll("/+$", "").replaceAll("/v3$", "");
     }
 
-    private record Session(String token, JsonNode catalog, JsonNode project) {}
-
-    private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
-
-    private final String keystoneUrl;
-    private final KeystoneCredentials credentials;
-    private final Optional<String> region;
-    private final HttpTransport transport;
-    private final OpenStackTiming timing;
-    private final RequestBudget budget;
-    private final AtomicReference<@Nullable Session> session;
-    private final Consumer<String> progress;
-
-    /**
-     * Creates a client.
-     *
-     * @param keystoneUrl the Keystone URL, with or without {@code /v3}
-     */
-    OpenStackClient(
+    /** Returns a client of Nova. */
+    static OpenStackClient open(
             String keystoneUrl,
             KeystoneCredentials credentials,
             Optional<String> region,
             HttpTransport transport,
-            OpenStackTiming timing) {
-        this.keystoneUrl = keystoneUrl.replaceAll("/+$", "").replaceAll("/v3$", "");
-        this.credentials = credentials;
-        this.region = region;
-        this.transport = transport;
-        this.timing = timing;
+            Waiting waiting) {
         // Each operator sets its own limits, so only the cloud's responses tell them.
-        this.budget = RequestBudget.unlimited("the OpenStack cloud", timing.clock(), timing.sleeper());
-        this.session = new AtomicReference<>();
-        this.progress = _ -> {};
+        RequestBudget budget = RequestBudget.unlimited("the OpenStack cloud", waiting.clock(), waiting.sleeper());
+        Channel channel = new Channel("The OpenStack cloud", transport, budget, waiting, _ -> {});
+        return new OpenStackClient(keystoneUrl, credentials, region, channel, new AtomicReference<>(), COMPUTE);
     }
 
-    private OpenStackClient(OpenStackClient shared, Consumer<String> progress) {
-        this.keystoneUrl = shared.keystoneUrl;
-        this.credentials = shared.credentials;
-        this.region = shared.region;
-        this.transport = shared.transport;
-        this.timing = shared.timing;
-        this.budget = shared.budget;
-        this.session = shared.session;
-        this.progress = progress;
+    OpenStackClient reportingTo(Site site) {
+        return new OpenStackClient(keystoneUrl, credentials, region, channel.reportingTo(site), session, service);
     }
 
-    /** Returns a client with the same token and request budget that reports its waits to {@code progress}. */
-    OpenStackClient reportingTo(Consumer<String> progress) {
-        return new OpenStackClient(this, progress);
-    }
-
-    OpenStackTiming timing() {
-        return timing;
+    /** Returns a client of Neutron. */
+    OpenStackClient neutron() {
+        return new OpenStackClient(keystoneUrl, credentials, region, channel, session, NETWORK);
     }
 
     /** Describes the project that the token is scoped to. */
@@ -108,7 +82,7 @@ final class OpenStackClient {
         List<String> regions = ensureSession(null)
                 .catalog()
                 .valueStream()
-                .filter(entry -> entry.path("type").asString("").equals(ServiceType.COMPUTE.type))
+                .filter(entry -> entry.path("type").asString("").equals(COMPUTE))
                 .flatMap(entry -> entry.path("endpoints").valueStream())
                 .map(endpoint -> endpoint.path("region_id").asString(""))
                 .distinct()
@@ -118,100 +92,85 @@ final class OpenStackClient {
         }
     }
 
-    /**
-     * Returns the resource that {@code find} returns, or else creates it. OpenStack has no idempotency tokens, and its
-     * reads may come from a database replica that lags. So this waits until {@code find} sees the new resource, even
-     * if the response to {@code create} was lost.
-     */
-    <T> T findOrCreate(IdempotentCreate.ApiCall<Optional<T>> find, IdempotentCreate.ApiCall<T> create)
-            throws RemoteException, InterruptedException {
-        Optional<T> existing = find.call();
-        if (existing.isPresent()) {
-            return existing.get();
-        }
-        T created;
-        try {
-            created = create.call();
-        } catch (RemoteException e) {
-            if (!e.open()) {
-                throw e;
-            }
-            return awaitVisible(find).orElseThrow(() -> e);
-        }
-        return awaitVisible(find).orElse(created);
-    }
-
-    private <T> Optional<T> awaitVisible(IdempotentCreate.ApiCall<Optional<T>> find)
-            throws RemoteException, InterruptedException {
-        Backoff backoff = timing.visibility();
-        Optional<T> found = find.call();
-        while (found.isEmpty() && backoff.awaitNext()) {
-            found = find.call();
-        }
-        return found;
-    }
-
     /** Returns the region, or the Keystone URL if no region is set, to identify the cloud in messages. */
     String location() {
         return region.orElse(keystoneUrl);
     }
 
-    JsonNode get(ServiceType service, String path) throws RemoteException, InterruptedException {
-        return call("GET", service, path, null);
+    /**
+     * Returns the resource that {@code find} returns, or else creates it. OpenStack has no idempotency tokens, and its
+     * reads may come from a database replica that lags. So this waits until {@code find} sees the new resource, even
+     * if the response to {@code create} was lost.
+     */
+    <T> T findOrCreate(ApiCall<Optional<T>> find, ApiCall<T> create) throws RemoteException, InterruptedException {
+        return channel.waiting().findOrCreate(Waiting.VISIBILITY, find, () -> {
+            T created = create.call();
+            return channel.waiting().poll(Waiting.VISIBILITY, find).orElse(created);
+        });
     }
 
-    JsonNode post(ServiceType service, String path, Object body) throws RemoteException, InterruptedException {
-        return call("POST", service, path, body);
+    @Override
+    public Optional<String> nextPage(String path, String field, JsonNode page, int number) {
+        return page.path(field + "_links")
+                .valueStream()
+                .filter(link -> link.path("rel").asString("").equals("next"))
+                .map(link -> link.path("href").asString(""))
+                .filter(href -> href.contains("?"))
+                .findFirst()
+                .map(href -> path.replaceAll("\\?.*", "") + href.substring(href.indexOf('?')));
     }
 
-    JsonNode put(ServiceType service, String path, Object body) throws RemoteException, InterruptedException {
-        return call("PUT", service, path, body);
-    }
-
-    /** Deletes a resource. Succeeds if it is already gone. */
-    void delete(ServiceType service, String path) throws RemoteException, InterruptedException {
-        try {
-            call("DELETE", service, path, null);
-        } catch (OpenStackApiException e) {
-            if (e.status() != 404) {
-                throw e;
-            }
-        }
-    }
-
-    /** Returns the items from all pages of a list. */
-    List<JsonNode> list(ServiceType service, String path, String field) throws RemoteException, InterruptedException {
-        List<JsonNode> items = new ArrayList<>();
-        String next = path;
-        while (!next.isEmpty()) {
-            JsonNode page = get(service, next);
-            if (!page.path(field).isArray()) {
-                throw new RemoteException(
-                        "The response of the " + service.type + " service at " + keystoneUrl + " to " + path
-                                + " has no " + field + " list",
-                        false);
-            }
-            page.path(field).forEach(items::add);
-            next = "";
-            for (JsonNode link : page.path(field + "_links")) {
-                String href = link.path("href").asString("");
-                next = link.path("rel").asString("").equals("next") && href.contains("?")
-                        ? path.replaceAll("\\?.*", "") + href.substring(href.indexOf('?'))
-                        : next;
-            }
-        }
-        return items;
-    }
-
-    private JsonNode call(String method, ServiceType service, String path, @Nullable Object body)
+    @Override
+    public HttpResponse<byte[]> exchange(String method, String path, @Nullable Object body)
             throws RemoteException, InterruptedException {
         Session current = ensureSession(null);
-        HttpResponse<byte[]> response = send(method, endpoint(current, service) + path, current.token(), body);
-        if (response.statusCode() == 401) {
-            Session renewed = ensureSession(current);
-            response = send(method, endpoint(renewed, service) + path, renewed.token(), body);
+        HttpResponse<byte[]> response = sendTo(method, endpoint(current) + path, current.token(), body);
+        if (response.statusCode() != 401) {
+            return response;
         }
-        return OpenStackResponses.parse(JSON, response, method + " " + path.replaceAll("\\?.*", ""));
+        Session renewed = ensureSession(current);
+        return sendTo(method, endpoint(renewed) + path, renewed.token(), body);
+    }
+
+    @Override
+    public boolean hasPlainErrors() {
+        return true;
+    }
+
+    @Override
+    public RemoteException rejection(String requestLine, int status, JsonNode content) {
+        String apiMessage = errorMessage(content);
+        String errorType = content.path("NeutronError").path("type").asString("");
+        if (errorType.equals("OverQuota") || apiMessage.startsWith(QUOTA_EXCEEDED)) {
+            String message = "The OpenStack cloud denied " + requestLine + ": " + apiMessage
+                    + ". Request a larger quota, or destroy resources that you no longer need";
+            return new ShortageException(errorType.isEmpty() ? QUOTA_EXCEEDED : errorType, apiMessage, message);
+        }
+        return new ApiException(
+                status,
+                errorType,
+                switch (status) {
+                    case 401 ->
+                        "The OpenStack cloud rejected the credentials from the environment (OS_*): " + apiMessage;
+                    case 403 -> "The OpenStack cloud denied " + requestLine + ": " + apiMessage;
+                    case 409 -> "The OpenStack cloud rejected " + requestLine + " because of a conflict: " + apiMessage;
+                    case 413, 429 ->
+                        "The OpenStack cloud is rate limiting requests: " + apiMessage
+                                + ". Run the command again later";
+                    default -> "The OpenStack cloud rejected " + requestLine + " (HTTP " + status + "): " + apiMessage;
+                });
+    }
+
+    /** Extracts the error message. Each service wraps it in an object with a different name. */
+    private static String errorMessage(JsonNode content) {
+        for (JsonNode wrapper : content) {
+            String line =
+                    wrapper.path("message").asString("").lines().findFirst().orElse("");
+            if (!line.isEmpty()) {
+                return ApiException.abbreviate(line);
+            }
+        }
+        return "no reason given";
     }
 
     /**
@@ -224,9 +183,8 @@ final class OpenStackClient {
             Session current = session.get();
             if (current == null || current.equals(expired)) {
                 HttpResponse<byte[]> response =
-                        send("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
-                JsonNode token = OpenStackResponses.parse(JSON, response, "the authentication request")
-                        .path("token");
+                        sendTo("POST", keystoneUrl + "/v3/auth/tokens", "", credentials.tokenRequest());
+                JsonNode token = parse(response, "the authentication request").path("token");
                 String id = response.headers().firstValue("X-Subject-Token").orElse("");
                 current = new Session(id, token.path("catalog"), token.path("project"));
                 session.set(current);
@@ -235,49 +193,45 @@ final class OpenStackClient {
         }
     }
 
-    private HttpResponse<byte[]> send(String method, String url, String token, @Nullable Object body)
+    private HttpResponse<byte[]> sendTo(String method, String url, String token, @Nullable Object body)
             throws RemoteException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
-                .timeout(REQUEST_TIMEOUT)
-                .header("Accept", "application/json")
-                .method(
-                        method,
-                        body == null
-                                ? BodyPublishers.noBody()
-                                : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Accept", "application/json");
+
         if (!token.isEmpty()) {
             request.header("X-Auth-Token", token);
         }
         if (body != null) {
             request.header("Content-Type", "application/json");
         }
-        try {
-            return budget.send(transport, request.build(), progress);
-        } catch (IOException e) {
-            String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-            throw new RemoteException(
-                    "The OpenStack cloud at " + url.replaceAll("\\?.*", "") + " did not respond: " + reason, true);
-        }
+        return channel.send(request, method, url, body);
     }
 
-    private String endpoint(Session current, ServiceType service) throws RemoteException {
+    private String endpoint(Session current) throws RemoteException {
         for (JsonNode entry : current.catalog()) {
             for (JsonNode endpoint : entry.path("endpoints")) {
-                if (entry.path("type").asString("").equals(service.type)
+                if (entry.path("type").asString("").equals(service)
                         && endpoint.path("interface").asString("").equals(credentials.endpointInterface())
                         && region.filter(name ->
                                         !name.equals(endpoint.path("region_id").asString("")))
                                 .isEmpty()) {
                     String url = endpoint.path("url").asString("").replaceAll("/+$", "");
-                    return url.endsWith(service.version) ? url : url + service.version;
+                    return service.equals(NETWORK) && !url.endsWith("/v2.0") ? url + "/v2.0" : url;
                 }
             }
         }
         throw new RemoteException(
                 "The OpenStack cloud at " + keystoneUrl + " has no " + credentials.endpointInterface() + " "
-                        + service.type + " service"
+                        + service + " service"
                         + region.map(name -> " in region " + name).orElse("")
                         + ". Run `openstack catalog list` to see its services",
                 false);
+    }
+
+    /** Returns the Neutron resources with exactly this description. */
+    List<JsonNode> findByDescription(String description, String path, String field)
+            throws RemoteException, InterruptedException {
+        return list(path + "?description=" + URLEncoder.encode(description, StandardCharsets.UTF_8), field).stream()
+                .filter(resource -> resource.path("description").asString("").equals(description))
+                .toList();
     }
 }

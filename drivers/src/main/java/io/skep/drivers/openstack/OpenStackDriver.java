@@ -11,6 +11,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.RemoteException;
@@ -43,26 +44,26 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     }
 
     private final Map<String, String> environment;
-    private final OpenStackTiming timing;
+    private final Waiting waiting;
     private final Map<CloudLocation, Connection> connections = new ConcurrentHashMap<>();
     private final Function<Optional<String>, HttpTransport> transportForCaFile;
 
     /** Creates a driver that reads its credentials from the environment. */
     public OpenStackDriver() {
-        this(System.getenv(), OpenStackTiming.REAL, JdkHttpTransport::forCloud);
+        this(System.getenv(), Waiting.REAL, JdkHttpTransport::forCloud);
     }
 
-    OpenStackDriver(Map<String, String> environment, HttpTransport transport, OpenStackTiming timing) {
-        this(environment, timing, _ -> transport);
+    OpenStackDriver(Map<String, String> environment, HttpTransport transport, Waiting waiting) {
+        this(environment, waiting, _ -> transport);
     }
 
     private OpenStackDriver(
             Map<String, String> environment,
-            OpenStackTiming timing,
+            Waiting waiting,
             Function<Optional<String>, HttpTransport> transportForCaFile) {
         this.environment = environment;
         this.transportForCaFile = transportForCaFile;
-        this.timing = timing;
+        this.waiting = waiting;
     }
 
     @Override
@@ -87,12 +88,12 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
 
     @Override
     public Schema settings() {
-        return OpenStackSchema.SCHEMA;
+        return OpenStackSettings.SCHEMA;
     }
 
     @Override
     public List<String> problems(Entries settings) {
-        return OpenStackSettings.validate(settings);
+        return OpenStackSettings.of(settings).problems(settings);
     }
 
     @Override
@@ -117,15 +118,13 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
         KeystoneCredentials credentials = loadCredentials();
-        OpenStackSettings settings = new OpenStackSettings(site.settings());
+        OpenStackSettings settings = OpenStackSettings.of(site.settings());
         if (credentials.isEmpty()) {
             throw new DriverUnavailableException(
                     "No OpenStack credentials are set. " + KeystoneCredentials.SETUP_ADVICE);
         }
         // An absent auth_url may only be unknown yet.
-        if (settings.text("auth_url")
-                .or(() -> credentials.variable("OS_AUTH_URL"))
-                .isEmpty()) {
+        if (settings.authUrl().or(() -> credentials.variable("OS_AUTH_URL")).isEmpty()) {
             throw new DriverUnavailableException("OS_AUTH_URL is not set. " + KeystoneCredentials.SETUP_ADVICE);
         }
         return Optional.of(new OpenStackAccountCheck(client(site), settings).run());
@@ -133,23 +132,23 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
 
     @Override
     public Driver withEnvironment(Map<String, String> variables) {
-        return new OpenStackDriver(Map.copyOf(variables), timing, transportForCaFile);
+        return new OpenStackDriver(Map.copyOf(variables), waiting, transportForCaFile);
     }
 
     @Override
     public Optional<ExternalHost> findExternal(Site site, String id) throws RemoteException, InterruptedException {
-        return externalServers(site).find(id);
+        return new NovaServers(client(site)).findExternal(id);
     }
 
     @Override
     public void setExternalPower(Site site, String id, Power desired) throws RemoteException, InterruptedException {
-        externalServers(site).setPower(id, desired);
+        new NovaServers(client(site)).setExternalPower(id, desired);
     }
 
     @Override
     public void destroyExternal(Site site, String id, Optional<String> keyPair)
             throws RemoteException, InterruptedException {
-        externalServers(site).destroy(id, keyPair);
+        new NovaServers(client(site)).destroyExternal(id, keyPair);
     }
 
     @Override
@@ -178,33 +177,28 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
 
     private OpenStackHosts hosts(Site site) {
         Connection connection = connection(site);
-        return new OpenStackHosts(
-                connection.client().reportingTo(site::say), connection.keyName(), connection.groupLock());
-    }
-
-    private ExternalServers externalServers(Site site) {
-        return new ExternalServers(new NovaServers(client(site)));
+        return new OpenStackHosts(connection.client().reportingTo(site), connection.keyName(), connection.groupLock());
     }
 
     private OpenStackClient client(Site site) {
-        return connection(site).client().reportingTo(site::say);
+        return connection(site).client().reportingTo(site);
     }
 
     private Connection connection(Site site) {
         KeystoneCredentials credentials = loadCredentials();
-        OpenStackSettings settings = new OpenStackSettings(site.settings());
+        OpenStackSettings settings = OpenStackSettings.of(site.settings());
         CloudLocation location = new CloudLocation(
-                settings.text("auth_url").orElseGet(() -> credentials.require("OS_AUTH_URL")),
-                settings.text("region").or(() -> credentials.variable("OS_REGION_NAME")));
+                settings.authUrl().orElseGet(() -> credentials.require("OS_AUTH_URL")),
+                settings.region().or(() -> credentials.variable("OS_REGION_NAME")));
         return connections.computeIfAbsent(
                 location,
                 key -> new Connection(
-                        new OpenStackClient(
+                        OpenStackClient.open(
                                 key.keystoneUrl(),
                                 credentials,
                                 key.region(),
                                 transportForCaFile.apply(credentials.variable("OS_CACERT")),
-                                timing),
+                                waiting),
                         key.keyName(),
                         new Object()));
     }

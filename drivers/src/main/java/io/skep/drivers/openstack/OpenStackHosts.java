@@ -5,13 +5,12 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
+import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.HostLabels;
+import io.skep.drivers.support.ShortageException;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,30 +23,26 @@ import tools.jackson.databind.JsonNode;
  * Finds, creates and destroys the hosts in one cloud. The security group, port and floating IP are created before the
  * server, and the port and group are deleted after it, so whatever an interrupted run leaves behind can be found by its
  * description or metadata.
+ *
+ * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted with
+ *     the last host.
+ * @param groupLock serializes the changes to the shared security group in this cloud
  */
-final class OpenStackHosts {
-
-    private final OpenStackClient client;
-    private final String keyName;
-    private final Object groupLock;
-    private final NovaServers servers;
-    private final NeutronPorts ports;
-    private final NeutronSecurityGroups groups;
-
-    /**
-     * Creates an {@code OpenStackHosts} for one cloud.
-     *
-     * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted
-     *     with the last host.
-     * @param groupLock serializes the changes to the shared security group in this cloud
-     */
+record OpenStackHosts(
+        OpenStackClient client,
+        String keyName,
+        Object groupLock,
+        NovaServers servers,
+        NeutronPorts ports,
+        NeutronSecurityGroups groups) {
     OpenStackHosts(OpenStackClient client, String keyName, Object groupLock) {
-        this.groupLock = groupLock;
-        this.client = client;
-        this.keyName = keyName;
-        this.servers = new NovaServers(client);
-        this.ports = new NeutronPorts(client);
-        this.groups = new NeutronSecurityGroups(client);
+        this(
+                client,
+                keyName,
+                groupLock,
+                new NovaServers(client),
+                new NeutronPorts(client.neutron()),
+                new NeutronSecurityGroups(client.neutron()));
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -84,12 +79,15 @@ final class OpenStackHosts {
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         servers.rejectForeign(tag);
-        ServerRequest request = new ServerRequest(new ResourceLookup(client), new OpenStackSettings(site.settings()));
+        ServerRequest request = new ServerRequest(
+                new ResourceLookup(client),
+                OpenStackSettings.of(site.settings()),
+                OpenStackSettings.STORED.toMetadata(site.settings()));
         NovaServer server;
         try {
             server = ensureRunning(site, tag, request);
-        } catch (OpenStackCapacityException e) {
-            throw new CapacityException(request.shortage(e));
+        } catch (ShortageException e) {
+            throw request.shortage(e);
         }
         servers.updateMetadata(
                 server,
@@ -107,14 +105,7 @@ final class OpenStackHosts {
             existing = Optional.empty();
         }
         if (existing.isPresent() && !loginKey(site).exists()) {
-            throw new UserError(
-                    "The SSH key for host " + tag.name() + " is missing from "
-                            + loginKey(site).file()
-                            + ", and a server's key can only be set at creation.",
-                    NextStep.manual(
-                            "Restore the file. If it is lost and the host holds nothing that you need, erase and"
-                                    + " recreate the host with `skep apply -replace='" + tag.address()
-                                    + "'`."));
+            throw CloudAccess.missingKey(tag, loginKey(site), ", and a server's key can only be set at creation");
         }
         String portId = ensureNetworking(site, tag, request);
         String id = existing.isPresent()
@@ -169,8 +160,8 @@ final class OpenStackHosts {
         for (String group : settings.securityGroups()) {
             groupIds.add(lookup.findSecurityGroupId(group));
         }
-        String networkId = lookup.findNetworkId(settings.text("network"));
-        Optional<String> pool = settings.text("floating_pool");
+        String networkId = lookup.findNetworkId(settings.network());
+        Optional<String> pool = settings.floatingPool();
         String portId;
         // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
         synchronized (groupLock) {
@@ -199,24 +190,15 @@ final class OpenStackHosts {
     }
 
     private Found toFound(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
-        Optional<String> fixedAddress = server.fixedAddress();
-        boolean hasFloatingIp = server.setting("floating_pool").isPresent();
-        Optional<String> sshAddress = hasFloatingIp ? floatingAddress(tag) : fixedAddress;
-        Optional<Endpoint> endpoint = !server.isRunning()
-                ? Optional.empty()
-                : sshAddress.flatMap(address -> server.hostKey()
-                        .map(hostKey -> new Endpoint(
-                                address,
-                                22,
-                                server.user(),
-                                Optional.of(loginKey(site).file().toAbsolutePath()),
-                                new HostTrust.PublicKey(hostKey))));
-        return new Found(
-                server.id(),
-                endpoint.isPresent() && loginKey(site).exists(),
-                endpoint,
-                endpoint.isPresent() && hasFloatingIp ? fixedAddress : Optional.empty(),
-                server.settings());
+        OpenStackSettings stored = OpenStackSettings.of(server.settings());
+        OpenStackSettings configured = OpenStackSettings.of(site.settings());
+        Optional<String> sshAddress =
+                stored.publicAddress() && configured.jump().isEmpty() ? floatingAddress(tag) : server.fixedAddress();
+        Optional<Endpoint> endpoint = sshAddress
+                .filter(_ -> server.isRunning())
+                .flatMap(address -> server.hostKey()
+                        .map(hostKey -> configured.sshEndpoint(site, address, stored.user(), loginKey(site), hostKey)));
+        return CloudAccess.found(server.id(), endpoint, loginKey(site), server.fixedAddress(), server.settings());
     }
 
     private Optional<String> floatingAddress(HostTag tag) throws RemoteException, InterruptedException {

@@ -1,8 +1,11 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.CloudAccess.Opening;
+import io.skep.drivers.support.CloudPorts;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +17,28 @@ import java.util.stream.Stream;
  * The labels by which skep recognizes what it created: metadata on servers, and the description on all other resources.
  */
 record OpenStackMetadata(Map<String, String> entries) implements HostLabels {
+    /** A rule of the security group. The source is a CIDR range, or empty for the members of the group. */
+    record OpenPorts(CloudPorts ports, String source) {
+        static Set<OpenPorts> of(List<Opening> openings) {
+            Set<OpenPorts> rules = new LinkedHashSet<>();
+            for (Opening opening : openings) {
+                List<String> sources = opening.sources().isEmpty() ? List.of("") : opening.sources();
+                sources.forEach(
+                        source -> rules.add(new OpenPorts(opening.ports().canonical(), source)));
+            }
+            return rules;
+        }
+
+        private static OpenPorts decode(String text) {
+            String[] fields = text.split(",", 4);
+            return new OpenPorts(
+                    CloudPorts.of(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2])), fields[3]);
+        }
+
+        private String encode() {
+            return ports.protocol() + "," + ports.first() + "," + ports.last() + "," + source;
+        }
+    }
 
     /** Nova's limit for a key and for a value. */
     static final int MAX_BYTES = 255;
@@ -51,7 +76,7 @@ record OpenStackMetadata(Map<String, String> entries) implements HostLabels {
         TreeMap<String, String> parts = new TreeMap<>(Map.of(OPEN_PORTS, ""));
         String key = OPEN_PORTS;
         for (OpenPorts range : ports) {
-            String encoded = OpenPorts.encode(List.of(range));
+            String encoded = range.encode();
             if (parts.getOrDefault(key, "").length() + 1 + encoded.length() > MAX_BYTES) {
                 key = OPEN_PORTS + "." + (parts.size() + 1);
             }
@@ -61,7 +86,11 @@ record OpenStackMetadata(Map<String, String> entries) implements HostLabels {
     }
 
     Set<OpenPorts> openPorts() {
-        return OpenPorts.decode(openPortKeys().map(this::get).collect(Collectors.joining(" ")));
+        return openPortKeys()
+                .flatMap(key -> Stream.of(get(key).split(" ")))
+                .filter(entry -> !entry.isEmpty())
+                .map(OpenPorts::decode)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Adds an empty value for each part of the previous open ports that is no longer needed, because Nova merges updates. */

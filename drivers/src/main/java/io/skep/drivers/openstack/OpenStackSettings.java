@@ -1,139 +1,167 @@
 package io.skep.drivers.openstack;
 
+import static io.skep.drivers.support.DriverSchemas.BOOL;
+import static io.skep.drivers.support.DriverSchemas.SIZE;
+import static io.skep.drivers.support.DriverSchemas.STRINGS;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.WHOLE;
+import static io.skep.drivers.support.DriverSchemas.isSet;
+import static io.skep.drivers.support.DriverSchemas.replacing;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
 import io.skep.drivers.CloudInit;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.JumpHost;
+import io.skep.drivers.support.StoredSettings;
 import io.skep.plans.hcl.net.Cidr;
-import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Numeric;
-import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
-/** Provides typed access to the settings of one host. */
-record OpenStackSettings(Entries entries) {
+/**
+ * The settings of a {@code driver "openstack"} block.
+ *
+ * @param cpus the minimum number of CPUs
+ */
+record OpenStackSettings(
+        String image,
+        Optional<String> flavor,
+        @Default("1") long cpus,
+        @Default("1") long memory,
+        Optional<Long> diskSize,
+        Optional<Boolean> configDrive,
+        String user,
+        Optional<String> userData,
+        Map<String, String> metadata,
+        Optional<String> authUrl,
+        Optional<String> region,
+        Optional<String> zone,
+        Optional<String> network,
+        Optional<String> floatingPool,
+        List<String> sshFrom,
+        List<String> openPorts,
+        List<String> securityGroups,
+        @Default("22") int port,
+        Optional<JumpHost> jump)
+        implements CloudAccess {
     private static final int MAX_USER_DATA = 65535;
 
-    Optional<String> text(String name) {
-        return Values.textOf(entries, name);
-    }
+    /** Maps Docker Machine's flags to the equivalent settings. */
+    private static final String MACHINE_FLAGS = """
+            auth-url           auth_url
+            region             region
+            image-id           image
+            image-name         image
+            flavor-id          flavor
+            flavor-name        flavor
+            net-id             network
+            net-name           network
+            availability-zone  zone
+            floatingip-pool    floating_pool
+            sec-groups         security_groups
+            ssh-user           user
+            config-drive       config_drive
+            """;
 
-    String image() {
-        return text("image").orElse("");
-    }
+    static final Schema SCHEMA = CloudAccess.schema(
+                    required(
+                                    "image",
+                                    TEXT,
+                                    "The image's ID, name, or a pattern such as \"debian-13*\" that selects the newest match.")
+                            .replacing(),
+                    replacing(
+                            "flavor",
+                            TEXT,
+                            "The flavor's ID or name. Default: the smallest that satisfies cpus and memory."),
+                    replacing("cpus", WHOLE, "Minimum number of CPUs, if flavor is not set."),
+                    replacing("memory", SIZE, "Minimum memory, if flavor is not set."),
+                    replacing("disk_size", SIZE, "Size of a volume to boot from. Default: the flavor's own disk."),
+                    replacing(
+                            "config_drive",
+                            BOOL,
+                            "Whether cloud-init reads a config drive instead of the metadata service."),
+                    USER,
+                    USER_DATA,
+                    optional("metadata", new Type.MapOf(TEXT, true), "Server metadata, in addition to skep's own."),
+                    replacing("auth_url", TEXT, "URL of Keystone. Default: OS_AUTH_URL."),
+                    replacing("region", TEXT, "Region. Default: OS_REGION_NAME, or the only one."),
+                    replacing("zone", TEXT, "Availability zone. Default: chosen by the cloud."),
+                    replacing("network", TEXT, "The network's ID or name. Default: the project's only network."),
+                    replacing(
+                            "floating_pool",
+                            TEXT,
+                            "ID or name of the network to allocate a floating IP from. Default: no floating IP."),
+                    SSH_FROM,
+                    OPEN_PORTS,
+                    optional(
+                            "security_groups",
+                            STRINGS,
+                            "IDs or names of existing security groups, in addition to skep's own."))
+            .withAliases("openstack-", MACHINE_FLAGS);
 
-    String user() {
-        return text("user").orElse(OpenStackSchema.DEFAULT_USER);
-    }
+    static final StoredSettings STORED = new StoredSettings(SCHEMA);
 
-    /** Returns the minimum number of CPUs. */
-    long cpus() {
-        return Values.longOf(entries, "cpus").orElse(1L);
+    private static final SpecReader<OpenStackSettings> READER = SpecReader.of(OpenStackSettings.class, SCHEMA);
+
+    static OpenStackSettings of(Entries settings) {
+        return READER.read(settings);
     }
 
     long memoryInMegabytes() {
-        return Values.longOf(entries, "memory")
-                .map(bytes -> (bytes + (1 << 20) - 1) >> 20)
-                .orElse(1L);
+        return Math.ceilDiv(memory, 1 << 20);
     }
 
     /** Returns the disk size rounded up to GiB, the unit in which volumes are created. */
     Optional<Long> diskInGigabytes() {
-        return Values.longOf(entries, "disk_size").map(bytes -> (bytes + (1 << 30) - 1) >> 30);
+        return diskSize.map(bytes -> Math.ceilDiv(bytes, 1 << 30));
     }
 
-    List<String> securityGroups() {
-        return Values.textsOf(entries, "security_groups");
+    @Override
+    public boolean publicAddress() {
+        return floatingPool.isPresent();
     }
 
-    /** Returns the ports that are open to sources outside the topology. */
-    Set<OpenPorts> openPorts() {
-        Set<OpenPorts> ports = new LinkedHashSet<>();
-        Values.textsOf(entries, "ssh_from").forEach(range -> ports.add(new OpenPorts("tcp", 22, 22, range)));
-        Values.textsOf(entries, "open_ports").forEach(port -> ports.add(OpenPorts.parsePublic(port)));
-        return ports;
+    @Override
+    public List<String> anywhere() {
+        return List.of("0.0.0.0/0");
     }
 
-    /**
-     * Returns the non-secret settings whose change forces a replacement. They are stored in the server's metadata so
-     * that a lost state can be recovered.
-     */
-    Map<String, String> immutableSettings() {
-        TreeMap<String, String> settings = new TreeMap<>();
-        for (Attribute attribute : OpenStackSchema.SCHEMA.attributes()) {
-            String name = attribute.name();
-            if (attribute.replaces() && !(entries.get(name) instanceof Value.Secret)) {
-                text(name).ifPresent(text -> settings.put(name, text));
-            }
-        }
-        return settings;
+    @Override
+    public boolean acceptsSource(String range) {
+        return Cidr.parse(range).isPresent();
     }
 
-    /**
-     * Parses a value that {@link #immutableSettings} produced. An unknown setting from another version of skep is kept as text.
-     */
-    static Value parseSetting(String name, String text) {
-        return switch (OpenStackSchema.SCHEMA
-                .attribute(name)
-                .map(Attribute::type)
-                .orElseGet(Type.Text::new)) {
-            case Type.Number _, Type.Size _ -> Numeric.spelled(text);
-            case Type.Bool _ -> Values.bool(Boolean.parseBoolean(text));
-            case Type.Text _,
-                    Type.OneOf _,
-                    Type.Form _,
-                    Type.Duration _,
-                    Type.Reference _,
-                    Type.ListOf _,
-                    Type.MapOf _,
-                    Type.Anything _ -> Values.text(text);
-        };
-    }
-
-    static List<String> validate(Entries settings) {
-        List<String> problems = new ArrayList<>();
-        if (isUnset(settings, "ssh_from") && isUnset(settings, "security_groups")) {
+    List<String> problems(Entries given) {
+        List<String> problems = accessProblems();
+        if (!isSet(given, "ssh_from") && !isSet(given, "security_groups") && !usesTopologyJumpHost()) {
             problems.add(
                     "No address is allowed to connect by SSH. Set ssh_from, such as ssh_from = [\"198.51.100.7/32\"],"
                             + " or list security_groups that allow SSH.");
         }
-        if (!isUnset(settings, "flavor") && !(isUnset(settings, "cpus") && isUnset(settings, "memory"))) {
+        if (isSet(given, "flavor") && (isSet(given, "cpus") || isSet(given, "memory"))) {
             problems.add("flavor determines cpus and memory. Set either flavor, or cpus and memory.");
         }
-        for (String range : Values.textsOf(settings, "ssh_from")) {
-            if (Cidr.parse(range).isEmpty()) {
-                problems.add("ssh_from: \"" + range
-                        + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
-            }
-        }
-        for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!OpenPorts.isValid(port)) {
-                problems.add("open_ports: \"" + port
-                        + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
-            }
-        }
-        problems.addAll(new OpenStackSettings(settings).exceededLimits());
+        addExceededLimits(given, problems);
         return problems;
     }
 
     /** Returns the complete user data in Base64, as Nova takes it. */
     String encodedUserData(CloudInit cloudInit) {
-        String text = text("user_data").map(cloudInit::userData).orElseGet(cloudInit::userData);
+        String text = userData.map(cloudInit::userData).orElseGet(cloudInit::userData);
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private List<String> exceededLimits() {
-        List<String> problems = new ArrayList<>();
-        Values.textMapOf(entries, "metadata").forEach((key, value) -> {
+    private void addExceededLimits(Entries given, List<String> problems) {
+        metadata.forEach((key, value) -> {
             if (!key.matches("[a-zA-Z0-9_:. -]{1,255}")) {
                 problems.add(
                         "metadata: \"" + key
@@ -144,13 +172,13 @@ record OpenStackSettings(Entries entries) {
                         + "\" is longer than the 255 bytes that Nova allows. Shorten it.");
             }
         });
-        immutableSettings().forEach((name, value) -> {
+        STORED.encode(given).forEach((name, value) -> {
             if (isTooLong(value)) {
                 problems.add(
                         name + " is longer than the 255 bytes that Nova allows in a server's metadata. Shorten it.");
             }
         });
-        if (text("user_data").isPresent()) {
+        if (userData.isPresent()) {
             SshKey sample = SshKey.make("host");
             if (encodedUserData(new CloudInit("host", user(), sample, sample.publicLine()))
                             .length()
@@ -160,14 +188,9 @@ record OpenStackSettings(Entries entries) {
                                 + " bytes in Base64, including skep's own cloud-config. Shorten it, or let it download the rest.");
             }
         }
-        return problems;
     }
 
     private static boolean isTooLong(String value) {
         return value.getBytes(StandardCharsets.UTF_8).length > OpenStackMetadata.MAX_BYTES;
-    }
-
-    private static boolean isUnset(Entries settings, String name) {
-        return settings.get(name) instanceof Value.Nothing;
     }
 }

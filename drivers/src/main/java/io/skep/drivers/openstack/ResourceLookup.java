@@ -1,6 +1,5 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.openstack.OpenStackClient.ServiceType;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
@@ -16,7 +15,7 @@ record ResourceLookup(OpenStackClient client) {
 
     /** Returns the image with the given ID or name, or the newest image whose name matches the pattern. */
     JsonNode findImage(String nameOrId) throws RemoteException, InterruptedException {
-        List<JsonNode> images = client.list(ServiceType.COMPUTE, "/images/detail?status=ACTIVE", "images");
+        List<JsonNode> images = client.list("/images/detail?status=ACTIVE", "images");
         Pattern pattern = Pattern.compile("\\Q" + nameOrId.replace("*", "\\E.*\\Q") + "\\E");
         return images.stream()
                 .filter(image -> text(image, "id").equals(nameOrId)
@@ -27,8 +26,8 @@ record ResourceLookup(OpenStackClient client) {
 
     /** Returns the configured flavor, or the smallest one with enough CPUs and memory that can boot the image. */
     JsonNode findFlavor(OpenStackSettings settings, JsonNode image) throws RemoteException, InterruptedException {
-        List<JsonNode> flavors = client.list(ServiceType.COMPUTE, "/flavors/detail", "flavors");
-        Optional<String> nameOrId = settings.text("flavor");
+        List<JsonNode> flavors = client.list("/flavors/detail", "flavors");
+        Optional<String> nameOrId = settings.flavor();
         if (nameOrId.isPresent()) {
             return findByNameOrId("flavor", nameOrId.get(), flavors);
         }
@@ -52,7 +51,7 @@ record ResourceLookup(OpenStackClient client) {
 
     /** Returns the ID of the configured network, or of the project's only internal network. */
     String findNetworkId(Optional<String> nameOrId) throws RemoteException, InterruptedException {
-        List<JsonNode> networks = client.list(ServiceType.NETWORK, "/networks", "networks");
+        List<JsonNode> networks = client.neutron().list("/networks", "networks");
         if (nameOrId.isPresent()) {
             return text(findByNameOrId("network", nameOrId.get(), networks), "id");
         }
@@ -67,12 +66,12 @@ record ResourceLookup(OpenStackClient client) {
     }
 
     String findFloatingPoolId(String nameOrId) throws RemoteException, InterruptedException {
-        List<JsonNode> external = client.list(ServiceType.NETWORK, "/networks?router:external=true", "networks");
+        List<JsonNode> external = client.neutron().list("/networks?router:external=true", "networks");
         return text(findByNameOrId("floating_pool", nameOrId, external), "id");
     }
 
     String findSecurityGroupId(String nameOrId) throws RemoteException, InterruptedException {
-        List<JsonNode> groups = client.list(ServiceType.NETWORK, "/security-groups", "security_groups");
+        List<JsonNode> groups = client.neutron().list("/security-groups", "security_groups");
         return text(findByNameOrId("security group", nameOrId, groups), "id");
     }
 

@@ -3,10 +3,11 @@ package io.skep.drivers.openstack;
 import io.skep.drivers.CloudInit;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
 import io.skep.drivers.support.HostLabels;
-import io.skep.plans.remote.CapacityShortage;
+import io.skep.drivers.support.ShortageException;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Builds the Nova request that creates a host. One request carries the whole configuration, so a server is never partly
  * configured.
  */
-record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
+record ServerRequest(ResourceLookup lookup, OpenStackSettings settings, Map<String, String> storedSettings) {
 
     /**
      * Returns the body of the request.
@@ -39,8 +40,8 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
         server.put(
                 "user_data",
                 settings.encodedUserData(new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey)));
-        settings.text("zone").ifPresent(zone -> server.put("availability_zone", zone));
-        Values.boolOf(settings.entries(), "config_drive").ifPresent(drive -> server.put("config_drive", drive));
+        settings.zone().ifPresent(zone -> server.put("availability_zone", zone));
+        settings.configDrive().ifPresent(drive -> server.put("config_drive", drive));
         String imageId = image.path("id").asString("");
         if (settings.diskInGigabytes().isPresent()) {
             server.put(
@@ -53,36 +54,36 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings) {
     }
 
     /** Describes the shortage of capacity or quota that prevented this server from being created. */
-    CapacityShortage shortage(OpenStackCapacityException error) throws RemoteException, InterruptedException {
+    CapacityException shortage(ShortageException error) throws RemoteException, InterruptedException {
         String flavor = lookup.findFlavor(settings, lookup.findImage(settings.image()))
                 .path("name")
                 .asString("");
-        return error.shortage(flavor, lookup.client().location(), settings.text("zone"));
+        String region = lookup.client().location();
+        // A quota applies to the project in the whole region, whereas capacity is specific to a zone.
+        return error.code().equals(NovaServers.NO_VALID_HOST)
+                ? error.of(
+                        flavor,
+                        settings.zone().orElse(region),
+                        "Choose another zone or flavor, or run `skep apply` again later.")
+                : error.of(flavor, region, "Request a larger quota, or destroy resources that you no longer need.");
     }
 
     /** Returns the server's metadata, except for the host key, which is set once at creation. */
     OpenStackMetadata metadata(HostTag tag) {
-        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.entries(), "metadata"));
-        settings.immutableSettings()
-                .forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING_PREFIX + name, text));
+        TreeMap<String, String> metadata = new TreeMap<>(settings.metadata());
+        metadata.putAll(storedSettings);
         return new OpenStackMetadata(metadata)
-                .withOpenPorts(settings.openPorts())
+                .withOpenPorts(OpenPorts.of(settings.openings()))
                 .with(OpenStackMetadata.of(tag).entries());
     }
 
     private static Map<String, Object> bootVolume(String image, long gigabytes) {
-        return Map.of(
-                "boot_index",
-                0,
-                "uuid",
-                image,
-                "source_type",
-                "image",
-                "destination_type",
-                "volume",
-                "volume_size",
-                gigabytes,
-                "delete_on_termination",
-                true);
+        return Map.ofEntries(
+                Map.entry("boot_index", 0),
+                Map.entry("uuid", image),
+                Map.entry("source_type", "image"),
+                Map.entry("destination_type", "volume"),
+                Map.entry("volume_size", gigabytes),
+                Map.entry("delete_on_termination", true));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.drivers.price;
 
+import io.skep.drivers.host.HostSpec;
 import io.skep.drivers.host.HostType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
@@ -8,7 +9,6 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,9 +142,9 @@ public record FleetCost(PriceList prices, List<PriceGroup> groups, SortedMap<Add
         List<Price> found = new ArrayList<>();
         specs.forEach((address, spec) -> {
             if (address.kind().equals(HostType.KIND)) {
-                String driver = Values.textOf(spec, "driver").orElse("");
-                Entries settings = Values.entriesOf(spec, "settings").overlaidWith(Values.entriesOf(spec, "access"));
-                prices.priceFor(driver, settings).ifPresentOrElse(found::add, () -> unpriced.put(address, driver));
+                HostSpec.Stored host = HostSpec.Stored.of(spec);
+                prices.priceFor(host.driver(), host.merged())
+                        .ifPresentOrElse(found::add, () -> unpriced.put(address, host.driver()));
             }
         });
         return found;

@@ -1,5 +1,6 @@
 package io.skep.drivers.qemu;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Optional;
 interface Qemu {
 
     /** Runs a command and returns its result. A non-zero exit status does not throw. */
-    CommandResult run(QemuCommand command) throws RemoteException, InterruptedException;
+    CommandResult run(ToolCommand command) throws RemoteException, InterruptedException;
 
     /**
      * Sends a QEMU Machine Protocol (QMP) command to a running machine and returns the response. Returns empty if
@@ -21,14 +22,13 @@ interface Qemu {
     Optional<String> sendQmp(Path socket, String qmpCommand) throws RemoteException, InterruptedException;
 
     /** Runs a command and throws if it fails. */
-    default void runChecked(QemuCommand command) throws RemoteException, InterruptedException {
+    default void runChecked(ToolCommand command) throws RemoteException, InterruptedException {
         CommandResult result = run(command);
         if (!result.isSuccess()) {
             String text = (result.stderr().isBlank() ? result.stdout() : result.stderr()).strip();
             String tail = text.substring(Math.max(0, text.length() - 300));
             throw new RemoteException(
-                    command.args().getFirst() + " failed: "
-                            + (tail.isEmpty() ? "exit status " + result.exitCode() : tail),
+                    command.program() + " failed: " + (tail.isEmpty() ? "exit status " + result.exitCode() : tail),
                     false);
         }
     }

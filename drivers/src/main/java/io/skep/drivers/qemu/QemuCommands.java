@@ -1,5 +1,6 @@
 package io.skep.drivers.qemu;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.drivers.vm.NoCloudSeed;
 import io.skep.plans.apply.Ownership;
 import java.nio.file.Path;
@@ -15,33 +16,22 @@ final class QemuCommands {
     private QemuCommands() {}
 
     /** Creates a copy-on-write disk backed by an image. */
-    static QemuCommand createDisk(Path image, boolean isQcow2, Path disk, long megabytes) {
-        return QemuCommand.of(
-                "qemu-img",
-                "create",
-                "-q",
-                "-f",
-                "qcow2",
-                "-F",
-                isQcow2 ? "qcow2" : "raw",
-                "-b",
-                image.toString(),
-                disk.toString(),
-                megabytes + "M");
+    static ToolCommand createDisk(Path image, boolean isQcow2, Path disk, long megabytes) {
+        return ToolCommand.of("qemu-img", "create", "-q", "-f", "qcow2")
+                .with("-F", isQcow2 ? "qcow2" : "raw", "-b", image.toString(), disk.toString(), megabytes + "M");
     }
 
     /**
      * Starts the machine and exits once it runs in the background. The machine uses KVM if that is allowed and
      * available, and CPU emulation otherwise.
      */
-    static QemuCommand start(
+    static ToolCommand start(
             QemuDirectory directory,
             QemuSettings settings,
             NoCloudSeed.NetworkConfig lan,
             int sshPort,
             Ownership owner) {
-        List<String> args =
-                new ArrayList<>(List.of("qemu-system-x86_64", "-name", directory.name(), "-machine", "q35"));
+        List<String> args = new ArrayList<>(List.of("-name", directory.name(), "-machine", "q35"));
         if (settings.kvm()) {
             args.addAll(List.of("-accel", "kvm"));
         }
@@ -57,13 +47,17 @@ final class QemuCommands {
         args.addAll(List.of(
                 "-netdev",
                 "user,id=outside"
-                        + directory.natNetwork().map(range -> ",net=" + range).orElse("")
+                        + directory
+                                .metadata()
+                                .natNetwork()
+                                .map(range -> ",net=" + range)
+                                .orElse("")
                         + portForwards(settings.vmSettings().publishedPorts(), sshPort)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=outside,mac=" + lan.externalMac()));
         args.addAll(List.of("-netdev", privateNetdev(settings, owner)));
         args.addAll(List.of("-device", "virtio-net-pci,netdev=hosts,mac=" + lan.internalMac()));
         args.addAll(List.of("-device", "virtio-rng-pci"));
-        return new QemuCommand(args);
+        return ToolCommand.of("qemu-system-x86_64").with(args);
     }
 
     /**

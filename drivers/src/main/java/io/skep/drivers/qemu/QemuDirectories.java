@@ -2,6 +2,7 @@ package io.skep.drivers.qemu;
 
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.apply.Ownership;
 import java.nio.file.Files;
@@ -14,11 +15,7 @@ record QemuDirectories(Path root) {
 
     /** Returns the path of a host's directory, which is named {@code <topology>-<host>}. */
     Path pathOf(HostTag tag) {
-        return root.resolve(sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name()));
-    }
-
-    private static String sanitizeName(String name) {
-        return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
+        return root.resolve(HostLabels.localName(tag));
     }
 
     /** Returns a host's directory if it exists. Throws {@link ForeignHost} if it belongs to something else. */
@@ -32,12 +29,8 @@ record QemuDirectories(Path root) {
         if (storedTag.equals(Optional.of(tag))) {
             return Optional.of(directory);
         }
-        String ownerDescription = storedTag
-                .map(other -> "it belongs to " + other.address() + " of topology \""
-                        + other.owner().topology() + "\" with lineage "
-                        + other.owner().lineage())
-                .orElse("skep did not create it");
-        throw new ForeignHost("The directory " + path + " already exists, and " + ownerDescription
+
+        throw new ForeignHost("The directory " + path + " already exists, and " + HostLabels.describeOwner(storedTag)
                 + ". Remove it, or rename this topology with skep { name = \"...\" }.");
     }
 

@@ -3,13 +3,13 @@ package io.skep.drivers.qemu;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.vm.LocalVms;
 import io.skep.drivers.vm.MachineDirectory;
-import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -29,6 +29,18 @@ record QemuDirectory(MachineDirectory machineDirectory) {
      */
     static final String COMPLETE = "whole";
 
+    /** The metadata under the keys above. A machine without a NAT network was created with QEMU's default and keeps it. */
+    record Stored(
+            String hostKey,
+            @Named(AUTHORIZED_KEY) String authorizedKey,
+            String privateAddress,
+            Optional<String> natNetwork,
+            int sshPort,
+            Entries settings,
+            @Named(COMPLETE) boolean complete) {}
+
+    private static final SpecReader<Stored> READER = SpecReader.of(Stored.class);
+
     /** Saves one more metadata entry and returns the updated directory. */
     QemuDirectory saveMetadata(String key, Value value) {
         return new QemuDirectory(machineDirectory.saveMetadata(Entries.NONE.with(key, value)));
@@ -38,13 +50,8 @@ record QemuDirectory(MachineDirectory machineDirectory) {
         return machineDirectory.path();
     }
 
-    Entries metadata() {
-        return machineDirectory.metadata();
-    }
-
-    /** Returns the range of the NAT network, or empty for a machine that was created with QEMU's default and keeps it. */
-    Optional<String> natNetwork() {
-        return Values.textOf(metadata(), NAT_NETWORK);
+    Stored metadata() {
+        return READER.read(machineDirectory.metadata());
     }
 
     Optional<HostTag> tag() {
@@ -77,37 +84,32 @@ record QemuDirectory(MachineDirectory machineDirectory) {
     }
 
     boolean isComplete() {
-        return Values.boolOf(metadata(), COMPLETE).orElse(false);
+        return metadata().complete();
     }
 
     int sshPort() {
-        return Values.longOf(metadata(), SSH_PORT).orElse(0L).intValue();
+        return metadata().sshPort();
     }
 
     String privateAddress() {
-        return machineDirectory.metadataValue(PRIVATE_ADDRESS);
+        return metadata().privateAddress();
     }
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean acceptsKey(LoginKey key) {
-        return key.exists() && key.ensure().equals(machineDirectory.metadataValue(AUTHORIZED_KEY));
+        return key.exists() && key.ensure().equals(metadata().authorizedKey());
     }
 
     Found toFound(boolean running, LoginKey key) {
         boolean reachable = isComplete() && running;
         Optional<Endpoint> endpoint = reachable
-                ? Optional.of(new Endpoint(
-                        "127.0.0.1",
-                        sshPort(),
-                        VmSettings.USER,
-                        Optional.of(key.file().toAbsolutePath()),
-                        new HostTrust.PublicKey(machineDirectory.metadataValue(HOST_KEY))))
+                ? Optional.of(LocalVms.endpoint(sshPort(), key, metadata().hostKey()))
                 : Optional.empty();
         return new Found(
                 path().toString(),
                 reachable && acceptsKey(key),
                 endpoint,
                 Optional.of(privateAddress()),
-                Values.entriesOf(metadata(), SETTINGS));
+                metadata().settings());
     }
 }

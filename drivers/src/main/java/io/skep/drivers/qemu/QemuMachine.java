@@ -1,30 +1,25 @@
 package io.skep.drivers.qemu;
 
-import io.skep.drivers.CloudInit;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
-import io.skep.drivers.SshKey;
-import io.skep.drivers.vm.FreePort;
+import io.skep.drivers.vm.LocalVms;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.drivers.vm.NoCloudSeed;
 import io.skep.drivers.vm.Qcow2;
-import io.skep.drivers.vm.ShutdownWait;
 import io.skep.drivers.vm.VmAddresses;
 import io.skep.drivers.vm.VmSettings;
-import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -69,7 +64,7 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
         QemuDirectory directory = directories.find(tag).orElseThrow();
         boolean keyAuthorized = directory.acceptsKey(new LoginKey(site, "qemu"));
         Entries desired = VmSettings.storableSettings(site.settings());
-        Entries current = Values.entriesOf(directory.metadata(), QemuDirectory.SETTINGS);
+        Entries current = directory.metadata().settings();
         if (keyAuthorized && QemuSettings.haveSameRestartSettings(current, desired) && isRunning(directory)) {
             // Has no effect unless the machine is paused.
             qemu.sendQmp(directory.socket(), "cont");
@@ -82,8 +77,8 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
                 .map(QemuDirectory::sshPort)
                 .collect(Collectors.toSet());
         int port = seeded.sshPort();
-        if (port == 0 || !FreePort.isFree(port)) {
-            port = FreePort.choose(usedPorts, tag);
+        if (port == 0 || !LocalVms.isFree(port)) {
+            port = LocalVms.choosePort(usedPorts, tag);
         }
         QemuDirectory updated = seeded.saveMetadata(QemuDirectory.SSH_PORT, Values.number(port))
                 .saveMetadata(QemuDirectory.SETTINGS, desired);
@@ -102,19 +97,12 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
     }
 
     private QemuDirectory writeSeed(QemuDirectory directory, HostTag tag, QemuSettings settings) {
-        String authorizedKey = new LoginKey(site, "qemu").ensure();
-        SshKey hostKey = SshKey.make(tag.name());
-        CloudInit cloudInit = new CloudInit(tag.name(), VmSettings.USER, hostKey, authorizedKey);
-        NoCloudSeed seed = new NoCloudSeed(
-                UUID.randomUUID().toString(),
-                tag.name(),
-                cloudInit.userData(),
-                settings.vmSettings().networkConfig(directory.privateAddress()));
-        AtomicFile.write(directory.seed(), seed.image());
-        Value publicHostKey = Values.text(hostKey.publicLine());
+        NoCloudSeed.NetworkConfig lan = settings.vmSettings().networkConfig(directory.privateAddress());
+        LocalVms.SeedKeys keys =
+                LocalVms.writeSeed(directory.seed(), tag, new LoginKey(site, "qemu"), lan, Optional.empty());
         return directory
-                .saveMetadata(QemuDirectory.HOST_KEY, publicHostKey)
-                .saveMetadata(QemuDirectory.AUTHORIZED_KEY, Values.text(authorizedKey));
+                .saveMetadata(QemuDirectory.HOST_KEY, Values.text(keys.hostKey()))
+                .saveMetadata(QemuDirectory.AUTHORIZED_KEY, Values.text(keys.authorizedKey()));
     }
 
     /** Shuts the machine down gracefully, and forces it off if that times out. */
@@ -125,7 +113,7 @@ record QemuMachine(Qemu qemu, QemuDirectories directories, Site site) {
 
         qemu.sendQmp(directory.socket(), "cont");
         qemu.sendQmp(directory.socket(), "system_powerdown");
-        if (!ShutdownWait.await(site, directory.tag().orElseThrow().name(), () -> !isRunning(directory))) {
+        if (!LocalVms.awaitShutdown(site, directory.tag().orElseThrow().name(), () -> !isRunning(directory))) {
             powerOff(directory);
         }
     }

@@ -1,7 +1,7 @@
 package io.skep.drivers.qemu;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.io.BufferedReader;
@@ -15,16 +15,15 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Runs the QEMU programs that are installed on this machine. */
 final class QemuProcess implements Qemu {
 
     @Override
-    public CommandResult run(QemuCommand command) throws InterruptedException {
+    public CommandResult run(ToolCommand command) throws InterruptedException {
         try {
-            return LocalProcess.quiet(command.args(), Duration.ofMinutes(2)).run();
+            return command.run(command.program());
         } catch (IOException e) {
             throw new UserError("Cannot run QEMU (" + e.getMessage()
                     + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");

@@ -1,9 +1,14 @@
 package io.skep.drivers.qemu;
 
+import static io.skep.drivers.support.DriverSchemas.BOOL;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.replacing;
+import static io.skep.plans.schema.Attribute.defaulted;
+
 import io.skep.drivers.vm.VmSettings;
-import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.schema.Type;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -23,30 +28,32 @@ record QemuSettings(VmSettings vmSettings, Optional<String> bridge, boolean kvm)
     static final List<String> RESTART_SETTINGS = List.of("cpus", KVM, "memory");
 
     static final Schema SCHEMA = Schema.of(
-                    Attribute.optional(
-                                    "bridge",
-                                    new Type.Text(),
-                                    "A bridge, such as br0, through which this machine reaches the hosts directly.")
-                            .replacing(),
-                    Attribute.defaulted(
+                    replacing(
+                            "bridge",
+                            TEXT,
+                            "A bridge, such as br0, through which this machine reaches the hosts directly."),
+                    defaulted(
                             KVM,
-                            new Type.Bool(),
+                            BOOL,
                             Values.bool(true),
                             "Whether to use KVM if it is available; false makes QEMU emulate the CPU."))
             .withAttributes(VmSettings.attributes());
 
+    private record Fields(Optional<String> bridge, boolean kvm, Value cpus, Value memory) {}
+
+    private static final SpecReader<Fields> READER = SpecReader.of(Fields.class, SCHEMA);
+
     static QemuSettings of(Entries settings) {
-        return new QemuSettings(VmSettings.of(settings), Values.textOf(settings, "bridge"), usesKvm(settings));
+        Fields fields = READER.read(settings);
+        return new QemuSettings(VmSettings.of(settings), fields.bridge(), fields.kvm());
     }
 
     /** Returns whether both settings have the same values for everything in {@link #RESTART_SETTINGS}. */
     static boolean haveSameRestartSettings(Entries first, Entries second) {
-        return first.get("cpus").equals(second.get("cpus"))
-                && first.get("memory").equals(second.get("memory"))
-                && usesKvm(first) == usesKvm(second);
-    }
-
-    private static boolean usesKvm(Entries settings) {
-        return Values.boolOf(settings, KVM).orElse(true);
+        Fields before = READER.read(first);
+        Fields after = READER.read(second);
+        return before.cpus().equals(after.cpus())
+                && before.memory().equals(after.memory())
+                && before.kvm() == after.kvm();
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.drivers.rules;
 
+import io.skep.drivers.host.HostSpec;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.model.Change;
@@ -8,8 +9,9 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.schema.SpecReader;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
@@ -18,17 +20,22 @@ import java.util.List;
 public final class DataPathPortWarning implements PlanCheck {
     private static final long DEFAULT_PORT = 4789;
 
+    private record SwarmPorts(Optional<Long> dataPathPort) {}
+
+    private static final SpecReader<SwarmPorts> SWARM = SpecReader.of(SwarmPorts.class);
+
     @Override
     public List<Diagnostic> check(PlanContext context) {
         long port = context.spec(Address.of(Kinds.SWARM, "cluster"))
-                .flatMap(swarm -> Values.longOf(swarm, "data_path_port"))
+                .flatMap(swarm -> SWARM.read(swarm).dataPathPort())
                 .orElse(DEFAULT_PORT);
         if (port == DEFAULT_PORT) {
             return List.of();
         }
         return context.desiredAddresses(HostType.KIND).stream()
                 .filter(host -> context.change(host) instanceof Change.Create)
-                .flatMap(host -> context.spec(host).flatMap(spec -> Values.textOf(spec, "driver")).stream())
+                .flatMap(host -> context.spec(host).stream())
+                .map(spec -> HostSpec.Stored.of(spec).driver())
                 .distinct()
                 .filter(driver -> Drivers.named(driver).filtersSwarmTraffic())
                 .map(driver -> Diagnostic.warning(

@@ -5,17 +5,25 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Rejects a plan in which two hosts have the same name or are the same machine. This rule adds no edges. */
+/** Rejects a plan in which two hosts have the same name or are the same machine. */
 public final class DistinctHosts implements PlanCheck {
+    private record Host(Optional<String> name, Hop settings, Access access) {}
+
+    private record Access(@Default("22") long port, List<Hop> jump) {}
+
+    private record Hop(Optional<String> host, Optional<String> address) {}
+
+    private static final SpecReader<Host> HOST = SpecReader.of(Host.class);
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -23,8 +31,8 @@ public final class DistinctHosts implements PlanCheck {
         Map<String, Address> names = new HashMap<>();
         Map<String, Address> locations = new HashMap<>();
         for (Address address : context.desiredAddresses(HostType.KIND)) {
-            Entries spec = context.spec(address).orElse(Entries.NONE);
-            Values.textOf(spec, "name").ifPresent(name -> {
+            Host host = HOST.read(context.spec(address).orElse(Entries.NONE));
+            host.name().ifPresent(name -> {
                 Address other = names.putIfAbsent(name, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
@@ -33,7 +41,7 @@ public final class DistinctHosts implements PlanCheck {
                             .withHint("Rename one of them."));
                 }
             });
-            location(spec).ifPresent(location -> {
+            location(host).ifPresent(location -> {
                 Address other = locations.putIfAbsent(location, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
@@ -50,22 +58,12 @@ public final class DistinctHosts implements PlanCheck {
      * Returns a host's address, port and jump hosts. The same address behind different jump hosts is a different
      * machine.
      */
-    private static Optional<String> location(Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, "settings"), "address")
-                .map(address -> location(address, Values.entriesOf(spec, "access")));
-    }
-
-    private static String location(String address, Entries access) {
-        long port = Values.longOf(access, "port").orElse(22L);
-        StringBuilder route = new StringBuilder();
-        for (Value jumpBlock : Values.itemsOf(access, "jump")) {
-            if (Values.revealed(jumpBlock) instanceof Entries jump) {
-                route.append(" through ")
-                        .append(Values.textOf(jump, "host")
-                                .or(() -> Values.textOf(jump, "address"))
-                                .orElse("a jump host"));
-            }
-        }
-        return address + ":" + port + route;
+    private static Optional<String> location(Host host) {
+        String route = host.access().jump().stream()
+                .map(hop -> " through " + hop.host().or(hop::address).orElse("a jump host"))
+                .collect(Collectors.joining());
+        return host.settings()
+                .address()
+                .map(address -> address + ":" + host.access().port() + route);
     }
 }

@@ -1,5 +1,9 @@
 package io.skep.drivers.simulated;
 
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.replacing;
+import static io.skep.plans.schema.Attribute.optional;
+
 import io.skep.drivers.Driver;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
@@ -11,9 +15,9 @@ import io.skep.drivers.Tagged;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
@@ -41,13 +45,16 @@ public final class SimulatedDriver implements Driver, PowerControl {
     private static final Set<String> FAULT_NAMES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
     private static final Schema SCHEMA = Schema.of(
-            Attribute.optional("image", new Type.Text(), "The operating system: debian-12, debian-13 or ubuntu-24.04.")
-                    .replacing(),
-            Attribute.optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
-            Attribute.optional(
+            replacing("image", TEXT, "The operating system: debian-12, debian-13 or ubuntu-24.04."),
+            optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
+            optional(
                     "faults",
                     new Type.MapOf(new Type.Number(false), false),
                     "Faults to inject, each with a rate from 0 to 1: fail, lose, late, cut, disk, reboot, gone, skew, conflict, leader; and their seed."));
+
+    private record Settings(@Default(DEFAULT_IMAGE) String image, Duration boot, Entries faults) {}
+
+    private static final SpecReader<Settings> READER = SpecReader.of(Settings.class, SCHEMA);
 
     @Override
     public String name() {
@@ -67,11 +74,12 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
-        Values.textOf(settings, "image")
+        Settings given = READER.read(settings);
+        Optional.of(given.image())
                 .filter(image -> !IMAGES.contains(image))
                 .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: "
                         + String.join(", ", new TreeSet<>(IMAGES)) + "."));
-        for (String fault : Values.entriesOf(settings, "faults").entries().keySet()) {
+        for (String fault : given.faults().entries().keySet()) {
             if (!FAULT_NAMES.contains(fault)) {
                 problems.add("Unknown fault \"" + fault + "\". Valid faults: "
                         + String.join(", ", new TreeSet<>(FAULT_NAMES)) + ".");
@@ -105,18 +113,15 @@ public final class SimulatedDriver implements Driver, PowerControl {
         // start sharing one.
         boolean keyless = existing.isPresent()
                 && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
-        String faults = encodeFaults(Values.entriesOf(site.settings(), "faults"));
+        Settings settings = READER.read(site.settings());
         return toFound(
                 site,
                 SimulatedMachines.requireOpen(site.ownFolder())
                         .create(
                                 tag,
-                                Values.textOf(site.settings(), "image").orElse(DEFAULT_IMAGE),
-                                faults,
-                                Values.textOf(site.settings(), "boot")
-                                        .flatMap(DurationSyntax::nanoseconds)
-                                        .map(Duration::ofNanos)
-                                        .orElse(Duration.ZERO),
+                                settings.image(),
+                                encodeFaults(settings.faults()),
+                                settings.boot(),
                                 keyless ? "" : loginKey(site).ensure()));
     }
 

@@ -15,15 +15,11 @@ public interface HostLabels {
 
     /** Returns the labels that identify a host. */
     static Map<String, String> of(HostTag tag) {
-        return Map.of(
-                Ownership.TOPOLOGY_LABEL,
-                tag.owner().topology(),
-                Ownership.LINEAGE_LABEL,
-                tag.owner().lineage(),
-                Ownership.ADDRESS_LABEL,
-                tag.address().toString(),
-                HOST,
-                tag.name());
+        return Map.ofEntries(
+                Map.entry(Ownership.TOPOLOGY_LABEL, tag.owner().topology()),
+                Map.entry(Ownership.LINEAGE_LABEL, tag.owner().lineage()),
+                Map.entry(Ownership.ADDRESS_LABEL, tag.address().toString()),
+                Map.entry(HOST, tag.name()));
     }
 
     /** Returns the name of a host's machine. No other machine may have this name. */
@@ -63,5 +59,23 @@ public interface HostLabels {
                 ? "skep did not create it"
                 : "it belongs to " + get(Ownership.ADDRESS_LABEL) + " of topology \"" + get(Ownership.TOPOLOGY_LABEL)
                         + "\" with lineage " + get(Ownership.LINEAGE_LABEL);
+    }
+
+    /** Describes the host that a machine is tagged as, if any, as a clause for error messages. */
+    static String describeOwner(Optional<HostTag> tag) {
+        return tag.map(host -> "it belongs to " + host.address() + " of topology \""
+                        + host.owner().topology() + "\" with lineage "
+                        + host.owner().lineage())
+                .orElse("skep did not create it");
+    }
+
+    /** Returns {@code <topology>-<host>} as the name of a local directory, container or virtual machine. */
+    static String localName(HostTag tag) {
+        return sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name());
+    }
+
+    /** Converts a name to one that is also valid for a directory and a network. */
+    static String sanitizeName(String name) {
+        return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.drivers.virtualbox;
 
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.drivers.vm.NoCloudSeed;
 import io.skep.drivers.vm.VmSettings;
 import java.nio.charset.StandardCharsets;
@@ -33,35 +34,34 @@ final class VBoxCommands {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    static VBoxCommand version() {
-        return VBoxCommand.of("--version");
+    static ToolCommand version() {
+        return vbox("--version");
     }
 
     /** Lists all machines, one per line: {@code "shop-alpha" {uuid}}. */
-    static VBoxCommand listMachines() {
-        return VBoxCommand.of("list", "vms");
+    static ToolCommand listMachines() {
+        return vbox("list", "vms");
     }
 
-    static VBoxCommand showInfo(String id) {
-        return VBoxCommand.of("showvminfo", id, "--machinereadable");
+    static ToolCommand showInfo(String id) {
+        return vbox("showvminfo", id, "--machinereadable");
     }
 
-    static VBoxCommand listExtraData(String id) {
-        return VBoxCommand.of("getextradata", id, "enumerate");
+    static ToolCommand listExtraData(String id) {
+        return vbox("getextradata", id, "enumerate");
     }
 
-    static VBoxCommand setExtraData(String id, String key, String value) {
-        return VBoxCommand.of("setextradata", id, key, value);
+    static ToolCommand setExtraData(String id, String key, String value) {
+        return vbox("setextradata", id, key, value);
     }
 
-    static VBoxCommand create(String name, String id) {
-        return VBoxCommand.of("createvm", "--name", name, "--uuid", id, "--ostype", "Linux_64", "--register");
+    static ToolCommand create(String name, String id) {
+        return vbox("createvm", "--name", name, "--uuid", id, "--ostype", "Linux_64", "--register");
     }
 
     /** Sets the CPU count and memory. The machine must not be running. */
-    static VBoxCommand resize(String id, VmSettings size) {
-        return VBoxCommand.of(
-                "modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memoryMb()));
+    static ToolCommand resize(String id, VmSettings size) {
+        return vbox("modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memoryMb()));
     }
 
     /**
@@ -71,7 +71,7 @@ final class VBoxCommands {
      * @param network the internal network that connects the topology's hosts
      * @param console the file that receives the serial port's output
      */
-    static VBoxCommand configureHardware(
+    static ToolCommand configureHardware(
             String id,
             VirtualBoxSettings settings,
             NoCloudSeed.NetworkConfig lan,
@@ -93,7 +93,7 @@ final class VBoxCommands {
                         name -> args.addAll(List.of("--nic2", "hostonly", "--host-only-adapter2", name)),
                         () -> args.addAll(List.of("--nic2", "intnet", "--intnet2", network)));
         args.addAll(List.of("--nic-type2", "virtio", "--mac-address2", withoutColons(lan.internalMac())));
-        return new VBoxCommand(args, Duration.ofMinutes(2));
+        return vbox().with(args);
     }
 
     private static String withoutColons(String macAddress) {
@@ -111,145 +111,121 @@ final class VBoxCommands {
         return String.join(",", name.replaceAll("[^A-Za-z0-9]", "-"), protocol, bindAddress, parts[0], "", parts[1]);
     }
 
-    static VBoxCommand removeSshForward(String id) {
-        return VBoxCommand.of("modifyvm", id, "--natpf1", "delete", SSH_RULE);
+    static ToolCommand removeSshForward(String id) {
+        return vbox("modifyvm", id, "--natpf1", "delete", SSH_RULE);
     }
 
-    static VBoxCommand addSshForward(String id, int port) {
-        return VBoxCommand.of("modifyvm", id, "--natpf1", forwardingRule(SSH_RULE, port + ":22"));
+    static ToolCommand addSshForward(String id, int port) {
+        return vbox("modifyvm", id, "--natpf1", forwardingRule(SSH_RULE, port + ":22"));
     }
 
-    static VBoxCommand listHostOnlyInterfaces() {
-        return VBoxCommand.of("list", "hostonlyifs");
+    static ToolCommand listHostOnlyInterfaces() {
+        return vbox("list", "hostonlyifs");
     }
 
-    static VBoxCommand createHostOnly() {
-        return VBoxCommand.of("hostonlyif", "create");
+    static ToolCommand createHostOnly() {
+        return vbox("hostonlyif", "create");
     }
 
-    static VBoxCommand setHostOnlyAddress(String adapter, String address) {
-        return VBoxCommand.of("hostonlyif", "ipconfig", adapter, "--ip", address, "--netmask", "255.255.255.0");
+    static ToolCommand setHostOnlyAddress(String adapter, String address) {
+        return vbox("hostonlyif", "ipconfig", adapter, "--ip", address, "--netmask", "255.255.255.0");
     }
 
-    static VBoxCommand addSharedFolder(String id, String name, Path directory) {
-        return VBoxCommand.of("sharedfolder", "add", id, "--name", name, "--hostpath", directory.toString());
+    static ToolCommand addSharedFolder(String id, String name, Path directory) {
+        return vbox("sharedfolder", "add", id, "--name", name, "--hostpath", directory.toString());
     }
 
-    static VBoxCommand addStorageController(String id) {
-        return VBoxCommand.of(
-                "storagectl",
-                id,
-                "--name",
-                STORAGE_CONTROLLER,
-                "--add",
-                "virtio",
-                "--controller",
-                "VirtIO",
-                "--bootable",
-                "on");
+    static ToolCommand addStorageController(String id) {
+        return vbox("storagectl", id, "--name", STORAGE_CONTROLLER)
+                .with("--add", "virtio", "--controller", "VirtIO", "--bootable", "on");
     }
 
     /** Creates a differencing disk on top of a base disk. */
-    static VBoxCommand cloneDisk(Path base, Path disk) {
-        return VBoxCommand.of(
-                "createmedium",
-                "disk",
-                "--filename",
-                disk.toString(),
-                "--diffparent",
-                base.toString(),
-                "--format",
-                "VDI");
+    static ToolCommand cloneDisk(Path base, Path disk) {
+        return vbox("createmedium", "disk", "--filename", disk.toString())
+                .with("--diffparent", base.toString(), "--format", "VDI");
     }
 
     /**
      * Resizes a disk. The size is passed in bytes, because VBoxManage refuses a size in megabytes if it would grow the
      * disk a thousandfold, assuming a mistake.
      */
-    static VBoxCommand enlargeDisk(Path disk, long megabytes) {
-        return VBoxCommand.of("modifymedium", "disk", disk.toString(), "--resizebyte", Long.toString(megabytes << 20));
+    static ToolCommand enlargeDisk(Path disk, long megabytes) {
+        return vbox("modifymedium", "disk", disk.toString(), "--resizebyte", Long.toString(megabytes << 20));
     }
 
-    static VBoxCommand attachDisk(String id, Path disk) {
+    static ToolCommand attachDisk(String id, Path disk) {
         return attach(id, 0, "hdd", disk.toString());
     }
 
-    static VBoxCommand attachSeed(String id, Path seed) {
+    static ToolCommand attachSeed(String id, Path seed) {
         return attach(id, 1, "dvddrive", seed.toString());
     }
 
-    static VBoxCommand detachDisk(String id) {
+    static ToolCommand detachDisk(String id) {
         return attach(id, 0, "hdd", "none");
     }
 
-    static VBoxCommand detachSeed(String id) {
+    static ToolCommand detachSeed(String id) {
         return attach(id, 1, "dvddrive", "emptydrive");
     }
 
-    private static VBoxCommand attach(String id, int port, String type, String medium) {
-        return VBoxCommand.of(
-                "storageattach",
-                id,
-                "--storagectl",
-                STORAGE_CONTROLLER,
-                "--port",
-                Integer.toString(port),
-                "--device",
-                "0",
-                "--type",
-                type,
-                "--medium",
-                medium);
+    private static ToolCommand attach(String id, int port, String type, String medium) {
+        return vbox("storageattach", id, "--storagectl", STORAGE_CONTROLLER, "--port", Integer.toString(port))
+                .with("--device", "0", "--type", type, "--medium", medium);
     }
 
-    static VBoxCommand unregisterSeed(Path seed) {
-        return VBoxCommand.of("closemedium", "dvd", seed.toString());
+    static ToolCommand unregisterSeed(Path seed) {
+        return vbox("closemedium", "dvd", seed.toString());
     }
 
-    static VBoxCommand deleteDisk(Path disk) {
-        return VBoxCommand.of("closemedium", "disk", disk.toString(), "--delete");
+    static ToolCommand deleteDisk(Path disk) {
+        return vbox("closemedium", "disk", disk.toString(), "--delete");
     }
 
     /**
      * Converts a raw image to a VDI disk. Clones refer to the disk by its UUID, which is always the same for the same
      * image.
      */
-    static VBoxCommand convert(Path raw, Path disk, String image) {
-        return VBoxCommand.of(
-                        "convertfromraw", raw.toString(), disk.toString(), "--format", "VDI", "--uuid", uuid(image))
+    static ToolCommand convert(Path raw, Path disk, String image) {
+        return vbox("convertfromraw", raw.toString(), disk.toString(), "--format", "VDI", "--uuid", uuid(image))
                 .withTimeout(LONG_TIMEOUT);
     }
 
-    static VBoxCommand start(String id) {
-        return VBoxCommand.of("startvm", id, "--type", "headless");
+    static ToolCommand start(String id) {
+        return vbox("startvm", id, "--type", "headless");
     }
 
-    static VBoxCommand resume(String id) {
-        return VBoxCommand.of("controlvm", id, "resume");
+    static ToolCommand resume(String id) {
+        return vbox("controlvm", id, "resume");
     }
 
     /** Requests a graceful shutdown. */
-    static VBoxCommand pressPowerButton(String id) {
-        return VBoxCommand.of("controlvm", id, "acpipowerbutton");
+    static ToolCommand pressPowerButton(String id) {
+        return vbox("controlvm", id, "acpipowerbutton");
     }
 
-    static VBoxCommand save(String id) {
-        return VBoxCommand.of("controlvm", id, "savestate").withTimeout(LONG_TIMEOUT);
+    static ToolCommand save(String id) {
+        return vbox("controlvm", id, "savestate").withTimeout(LONG_TIMEOUT);
     }
 
-    static VBoxCommand discardSaved(String id) {
-        return VBoxCommand.of("discardstate", id);
+    static ToolCommand discardSaved(String id) {
+        return vbox("discardstate", id);
     }
 
-    static VBoxCommand powerOff(String id) {
-        return VBoxCommand.of("controlvm", id, "poweroff");
+    static ToolCommand powerOff(String id) {
+        return vbox("controlvm", id, "poweroff");
     }
 
     /**
      * Removes a machine and its disks. If they include the last clone of a base disk, VirtualBox deletes the base disk
      * too.
      */
-    static VBoxCommand remove(String id) {
-        return VBoxCommand.of("unregistervm", id, "--delete");
+    static ToolCommand remove(String id) {
+        return vbox("unregistervm", id, "--delete");
+    }
+
+    static ToolCommand vbox(String... args) {
+        return ToolCommand.of("VBoxManage", args);
     }
 }

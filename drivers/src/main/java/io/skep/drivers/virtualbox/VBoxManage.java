@@ -1,5 +1,6 @@
 package io.skep.drivers.virtualbox;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -9,13 +10,13 @@ import java.util.Optional;
 interface VBoxManage {
 
     /** Runs a command and returns its result. A non-zero exit status does not throw. */
-    CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException;
+    CommandResult run(ToolCommand command) throws RemoteException, InterruptedException;
 
     /** Returns the reason why virtual machines cannot run here and how to fix it, or empty if they can run. */
     Optional<String> unavailableReason() throws RemoteException, InterruptedException;
 
     /** Runs a command and returns its stripped standard output. Throws if the command fails. */
-    default String runChecked(VBoxCommand command) throws RemoteException, InterruptedException {
+    default String runChecked(ToolCommand command) throws RemoteException, InterruptedException {
         CommandResult result = run(command);
         if (!result.isSuccess()) {
             throw new RemoteException(

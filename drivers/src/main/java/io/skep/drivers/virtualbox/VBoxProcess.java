@@ -1,6 +1,7 @@
 package io.skep.drivers.virtualbox;
 
 import io.skep.drivers.DriverUnavailableException;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -8,8 +9,6 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,7 +26,7 @@ record VBoxProcess(String program, String architecture) implements VBoxManage {
      * from any programs can make each other fail.
      */
     @Override
-    public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
+    public CommandResult run(ToolCommand command) throws RemoteException, InterruptedException {
         CommandResult output = runOnce(command);
         Backoff backoff = RETRIES.start();
         while (isLockConflict(command, output) && backoff.awaitNext()) {
@@ -40,7 +39,7 @@ record VBoxProcess(String program, String architecture) implements VBoxManage {
      * Returns whether the command failed without effect because of a concurrent call. VBoxManage reports this only in
      * its error text.
      */
-    private static boolean isLockConflict(VBoxCommand command, CommandResult output) {
+    private static boolean isLockConflict(ToolCommand command, CommandResult output) {
         String stderr = output.stderr();
         boolean readOnly = Set.of("list", "showvminfo", "getextradata")
                 .contains(command.args().getFirst());
@@ -50,11 +49,9 @@ record VBoxProcess(String program, String architecture) implements VBoxManage {
                         || (readOnly && !stderr.contains("VBOX_E_OBJECT_NOT_FOUND")));
     }
 
-    private CommandResult runOnce(VBoxCommand command) throws RemoteException, InterruptedException {
-        List<String> args = new ArrayList<>(List.of(program));
-        args.addAll(command.args());
+    private CommandResult runOnce(ToolCommand command) throws RemoteException, InterruptedException {
         try {
-            return LocalProcess.quiet(args, command.timeout()).run();
+            return command.run(program);
         } catch (IOException e) {
             throw new DriverUnavailableException(
                     "Cannot start VBoxManage (" + e.getMessage()

@@ -3,12 +3,12 @@ package io.skep.drivers.virtualbox;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.vm.LocalVms;
 import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
-import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -41,6 +41,13 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     private static final Pattern PROPERTY_LINE = Pattern.compile("\"?([^\"=]+)\"?=\"?(.*?)\"?");
     private static final Pattern EXTRA_DATA_LINE = Pattern.compile("Key: (\\S+), Value: (.*)");
 
+    private record Stored(Optional<String> privateAddress, Entries settings) {}
+
+    private record Keys(Optional<String> hostKey) {}
+
+    private static final SpecReader<Stored> STORED = SpecReader.of(Stored.class);
+    private static final SpecReader<Keys> KEYS = SpecReader.of(Keys.class);
+
     /** Parses the output of {@link VBoxCommands#showInfo} and {@link VBoxCommands#listExtraData}. */
     static VirtualMachine parse(String showInfoOutput, String extraDataOutput) {
         Map<String, String> extraData = parsePairs(EXTRA_DATA_LINE, extraDataOutput);
@@ -63,19 +70,17 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     /** Returns the metadata to set on a new machine, as JSON. */
     static String metadataJson(HostTag tag, String privateAddress, Entries settings) {
-        return JsonEncoder.encode(Entries.of(Map.of(
-                "topology", Values.text(tag.owner().topology()),
-                "lineage", Values.text(tag.owner().lineage()),
-                "address", Values.text(tag.address().toString()),
-                "name", Values.text(tag.name()),
-                "private_address", Values.text(privateAddress),
-                "settings", settings)));
+        return JsonEncoder.encode(LocalVms.StoredTag.encode(tag)
+                .with("private_address", Values.text(privateAddress))
+                .with("settings", settings));
     }
 
-    /** Returns the JSON to set on a complete machine: its public host key and the authorized public key. */
-    static String accessJson(String hostKey, String authorizedKey) {
+    /** Writes a new seed for the machine, which must be off. Returns the JSON to store under {@link #ACCESS}. */
+    String writeSeed(HostTag tag, LoginKey key, VirtualBoxSettings settings, String address) {
+        LocalVms.SeedKeys keys =
+                LocalVms.writeSeed(seed(), tag, key, settings.vmSettings().networkConfig(address), settings.mounts());
         return JsonEncoder.encode(
-                Entries.of(Map.of(HOST_KEY, Values.text(hostKey), AUTHORIZED_KEY, Values.text(authorizedKey))));
+                Values.textEntries(Map.of(HOST_KEY, keys.hostKey(), AUTHORIZED_KEY, keys.authorizedKey())));
     }
 
     String id() {
@@ -146,19 +151,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     /** Returns the host tag, if the machine has skep's metadata. */
     Optional<HostTag> tag() {
-        return Values.textOf(metadata, "name")
-                .map(name -> new HostTag(
-                        new Ownership(metadataValue("topology"), metadataValue("lineage")),
-                        Address.parse(metadataValue("address")),
-                        name));
-    }
-
-    /** Describes the apparent owner, as a clause for an error message. */
-    String describeOwner() {
-        return tag().map(tag -> "it belongs to " + tag.address() + " of topology \""
-                        + tag.owner().topology() + "\" with lineage "
-                        + tag.owner().lineage())
-                .orElse("skep did not create it");
+        return LocalVms.StoredTag.decode(metadata);
     }
 
     /** Returns the local port that is forwarded to the machine's SSH server. */
@@ -172,7 +165,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     }
 
     Optional<String> privateAddress() {
-        return Values.textOf(metadata, "private_address");
+        return STORED.read(metadata).privateAddress();
     }
 
     boolean hasSizeOf(VmSettings size) {
@@ -183,19 +176,15 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
     Found toFound(LoginKey key) {
         boolean reachable = isComplete() && isRunning() && sshPort().isPresent();
         Optional<Endpoint> endpoint = reachable
-                ? Optional.of(new Endpoint(
-                        "127.0.0.1",
-                        sshPort().get(),
-                        VmSettings.USER,
-                        Optional.of(key.file().toAbsolutePath()),
-                        new HostTrust.PublicKey(Values.textOf(access, HOST_KEY).orElseThrow())))
+                ? Optional.of(LocalVms.endpoint(
+                        sshPort().get(), key, KEYS.read(access).hostKey().orElseThrow()))
                 : Optional.empty();
         return new Found(id(), reachable && acceptsKey(key), endpoint, privateAddress(), settings());
     }
 
     private Entries settings() {
         TreeMap<String, Value> settings =
-                new TreeMap<>(Values.entriesOf(metadata, "settings").entries());
+                new TreeMap<>(STORED.read(metadata).settings().entries());
         settings.put("cpus", Values.number(Long.parseLong(property("cpus"))));
         settings.put("memory", Values.number(Long.parseLong(property("memory")) << 20));
         return new Entries(settings);
@@ -203,9 +192,5 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     private String property(String name) {
         return properties.getOrDefault(name, "");
-    }
-
-    private String metadataValue(String name) {
-        return Values.textOf(metadata, name).orElse("");
     }
 }

@@ -2,6 +2,7 @@ package io.skep.drivers.virtualbox;
 
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -31,16 +32,6 @@ record VirtualMachines(VBoxManage vboxManage, List<MachineSummary> all) {
         return new VirtualMachines(vboxManage, all);
     }
 
-    /** Returns the name of a host's machine: {@code <topology>-<host>}. */
-    static String nameFor(HostTag tag) {
-        return sanitizeName(tag.owner().topology()) + "-" + sanitizeName(tag.name());
-    }
-
-    /** Converts a name to one that is also valid for a directory and a network. */
-    static String sanitizeName(String name) {
-        return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
-    }
-
     boolean contains(HostTag tag) {
         return all.stream().anyMatch(summary -> summary.id().equals(VBoxCommands.idOf(tag)));
     }
@@ -54,9 +45,10 @@ record VirtualMachines(VBoxManage vboxManage, List<MachineSummary> all) {
             return Optional.of(read(VBoxCommands.idOf(tag)));
         }
         for (MachineSummary summary : all) {
-            if (summary.name().equals(nameFor(tag))) {
+            if (summary.name().equals(HostLabels.localName(tag))) {
                 throw new ForeignHost("A virtual machine named " + summary.name() + " already exists, and "
-                        + read(summary.id()).describeOwner() + ". Remove it with `VBoxManage unregistervm "
+                        + HostLabels.describeOwner(read(summary.id()).tag())
+                        + ". Remove it with `VBoxManage unregistervm "
                         + summary.id() + " --delete`, or rename this topology with skep { name = \"...\" }.");
             }
         }
@@ -67,7 +59,7 @@ record VirtualMachines(VBoxManage vboxManage, List<MachineSummary> all) {
     List<VirtualMachine> ofTopology(String topology) throws RemoteException, InterruptedException {
         List<VirtualMachine> machines = new ArrayList<>();
         for (MachineSummary summary : all) {
-            if (summary.name().startsWith(sanitizeName(topology) + "-")) {
+            if (summary.name().startsWith(HostLabels.sanitizeName(topology) + "-")) {
                 VirtualMachine machine = read(summary.id());
                 if (machine.tag()
                         .filter(tag -> tag.owner().topology().equals(topology))

@@ -3,8 +3,7 @@ package io.skep.drivers.virtualbox;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
-import io.skep.drivers.vm.FreePort;
-import io.skep.drivers.vm.ShutdownWait;
+import io.skep.drivers.vm.LocalVms;
 import io.skep.plans.remote.RemoteException;
 
 /**
@@ -24,7 +23,7 @@ record VmPower(VBoxManage vbox, Site site) {
             shutDown(machine);
             if (!keyAuthorized) {
                 String address = machine.privateAddress().orElseThrow();
-                String access = new FirstBootConfig(site).writeSeed(machine, tag, settings, address);
+                String access = machine.writeSeed(tag, new LoginKey(site, "virtualbox"), settings, address);
                 vbox.runChecked(VBoxCommands.setExtraData(machine.id(), VirtualMachine.ACCESS, access));
             }
             vbox.runChecked(VBoxCommands.resize(machine.id(), settings.vmSettings()));
@@ -44,8 +43,8 @@ record VmPower(VBoxManage vbox, Site site) {
     private void start(VirtualMachine machine, HostTag tag) throws RemoteException, InterruptedException {
         int port = machine.sshPort().orElse(0);
         // Another process may have taken the port while the machine was off. A saved machine cannot be reconfigured.
-        if (!machine.isSaved() && (port == 0 || !FreePort.isFree(port))) {
-            int newPort = FreePort.choose(VirtualMachines.list(vbox).sshPorts(), tag);
+        if (!machine.isSaved() && (port == 0 || !LocalVms.isFree(port))) {
+            int newPort = LocalVms.choosePort(VirtualMachines.list(vbox).sshPorts(), tag);
             if (port != 0) {
                 vbox.runChecked(VBoxCommands.removeSshForward(machine.id()));
             }
@@ -66,7 +65,7 @@ record VmPower(VBoxManage vbox, Site site) {
         }
 
         vbox.runChecked(VBoxCommands.pressPowerButton(id));
-        if (!ShutdownWait.await(
+        if (!LocalVms.awaitShutdown(
                 site,
                 machine.tag().orElseThrow().name(),
                 () -> VirtualMachines.list(vbox).read(id).isOff())) {

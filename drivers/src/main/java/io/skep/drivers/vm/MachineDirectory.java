@@ -1,12 +1,10 @@
 package io.skep.drivers.vm;
 
 import io.skep.drivers.HostTag;
-import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.local.LocalDirectory;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
@@ -34,11 +32,6 @@ public record MachineDirectory(Path path, Entries metadata) {
 
     /** The temporary name of the metadata file before it is renamed into place. */
     private static final String TEMPORARY_FILE = "." + METADATA_FILE + ".new";
-
-    private static final String TOPOLOGY = "topology";
-    private static final String LINEAGE = "lineage";
-    private static final String ADDRESS = "address";
-    private static final String NAME = "name";
 
     /** Reads a directory's metadata. */
     public static MachineDirectory read(Path path) {
@@ -92,11 +85,7 @@ public record MachineDirectory(Path path, Entries metadata) {
             throw new UserError("Cannot create " + path + ": " + e.getMessage(), e);
         }
         return new MachineDirectory(path, Entries.NONE)
-                .saveMetadata(extraMetadata
-                        .with(TOPOLOGY, Values.text(tag.owner().topology()))
-                        .with(LINEAGE, Values.text(tag.owner().lineage()))
-                        .with(ADDRESS, Values.text(tag.address().toString()))
-                        .with(NAME, Values.text(tag.name())));
+                .saveMetadata(extraMetadata.overlaidWith(LocalVms.StoredTag.encode(tag)));
     }
 
     /** Saves additional metadata and returns the updated directory. */
@@ -126,11 +115,7 @@ public record MachineDirectory(Path path, Entries metadata) {
 
     /** Returns the host tag, or empty if skep did not create the directory. */
     public Optional<HostTag> tag() {
-        if (metadataValue(NAME).isEmpty()) {
-            return Optional.empty();
-        }
-        Ownership owner = new Ownership(metadataValue(TOPOLOGY), metadataValue(LINEAGE));
-        return Optional.of(new HostTag(owner, Address.parse(metadataValue(ADDRESS)), metadataValue(NAME)));
+        return LocalVms.StoredTag.decode(metadata);
     }
 
     /** Returns the directory's name. */

@@ -1,13 +1,24 @@
 package io.skep.drivers.vm;
 
+import static io.skep.drivers.support.DriverSchemas.SIZE;
+import static io.skep.drivers.support.DriverSchemas.STRINGS;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.WHOLE;
+import static io.skep.drivers.support.DriverSchemas.replacing;
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.Type;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,69 +47,76 @@ public record VmSettings(
     private static final long DEFAULT_MEMORY = 1024 * MB;
     private static final long DEFAULT_DISK = 20480 * MB;
 
+    /** The settings as they are written, with sizes in bytes. */
+    private record Fields(
+            Optional<String> image,
+            Optional<String> checksum,
+            long cpus,
+            long memory,
+            long disk,
+            @Default(DEFAULT_SUBNET) String subnet,
+            Optional<String> address,
+            List<String> publishPorts) {}
+
+    private static final SpecReader<Fields> READER =
+            SpecReader.of(Fields.class, Schema.EMPTY.withAttributes(attributes()));
+
     /** Returns the schema attributes that all virtual machine drivers share. */
     public static List<Attribute> attributes() {
         return List.of(
-                Attribute.optional("image", new Type.Text(), "File or URL of a cloud image. Default: Debian 13.")
-                        .replacing(),
-                Attribute.optional(
+                replacing("image", TEXT, "File or URL of a cloud image. Default: Debian 13."),
+                optional(
                         "checksum",
-                        new Type.Text(),
+                        TEXT,
                         "The image's SHA-256 or SHA-512, or the URL or file of a list such as SHA512SUMS."),
-                Attribute.defaulted("cpus", new Type.Number(true), Values.number(1), "Number of CPUs."),
-                Attribute.defaulted("memory", new Type.Size(), Values.number(DEFAULT_MEMORY), "Amount of memory."),
-                Attribute.defaulted("disk", new Type.Size(), Values.number(DEFAULT_DISK), "Size of the disk.")
-                        .replacing(),
-                Attribute.optional(
-                                "subnet",
-                                new Type.Text(),
-                                "Subnet of the topology's hosts, the same for all. Default: " + DEFAULT_SUBNET + ".")
-                        .replacing(),
-                Attribute.optional("address", new Type.Text(), "A fixed address in the subnet.")
-                        .replacing(),
-                Attribute.optional(
-                                "publish_ports",
-                                new Type.ListOf(new Type.Text(), false),
-                                "Ports of the host published on this machine, such as \"8080:80\".")
-                        .replacing());
+                defaulted("cpus", WHOLE, Values.number(1), "Number of CPUs."),
+                defaulted("memory", SIZE, Values.number(DEFAULT_MEMORY), "Amount of memory."),
+                replacing("disk", SIZE, Values.number(DEFAULT_DISK), "Size of the disk."),
+                replacing(
+                        "subnet",
+                        TEXT,
+                        "Subnet of the topology's hosts, the same for all. Default: " + DEFAULT_SUBNET + "."),
+                replacing("address", TEXT, "A fixed address in the subnet."),
+                replacing(
+                        "publish_ports", STRINGS, "Ports of the host published on this machine, such as \"8080:80\"."));
     }
 
     /** Parses settings that have passed validation. */
     public static VmSettings of(Entries settings) {
-        Optional<String> checksum = Values.textOf(settings, "checksum");
+        Fields fields = READER.read(settings);
         return new VmSettings(
-                Values.textOf(settings, "image")
-                        .map(source -> new CloudImage(source, checksum))
+                fields.image()
+                        .map(source -> new CloudImage(source, fields.checksum()))
                         .orElseGet(CloudImage::debian),
-                Values.longOf(settings, "cpus").orElse(1L),
-                Values.longOf(settings, "memory").orElse(DEFAULT_MEMORY) / MB,
-                Values.longOf(settings, "disk").orElse(DEFAULT_DISK) / MB,
-                VmAddresses.parseSubnet(Values.textOf(settings, "subnet").orElse(DEFAULT_SUBNET))
-                        .orElseThrow(),
-                Values.textOf(settings, "address"),
-                Values.textsOf(settings, "publish_ports"));
+                fields.cpus(),
+                fields.memory() / MB,
+                fields.disk() / MB,
+                VmAddresses.parseSubnet(fields.subnet()).orElseThrow(),
+                fields.address(),
+                fields.publishPorts());
     }
 
     /** Checks settings that already match the schema and returns each problem in complete sentences. */
     public static List<String> validate(Entries settings) {
+        Fields fields = READER.read(settings);
         List<String> problems = new ArrayList<>();
-        if (Values.textOf(settings, "checksum").isPresent()
-                && Values.textOf(settings, "image").isEmpty()) {
+        if (fields.checksum().isPresent() && fields.image().isEmpty()) {
             problems.add("checksum requires image. The default image is verified against Debian's own checksum list.");
         }
-        Values.textOf(settings, "subnet")
+        Optional.of(fields.subnet())
                 .filter(text -> VmAddresses.parseSubnet(text).isEmpty())
                 .ifPresent(text -> problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \""
                         + DEFAULT_SUBNET + "\"."));
-        if (Values.longOf(settings, "memory").orElse(DEFAULT_MEMORY) < 256 * MB) {
+        if (fields.memory() < 256 * MB) {
             problems.add("memory: a cloud image requires at least \"256m\".");
         }
-        for (String setting : List.of("memory", "disk")) {
-            if (Values.longOf(settings, setting).orElse(MB) % MB != 0) {
-                problems.add(setting + " must be a whole number of megabytes, such as \"1500m\".");
+        for (Map.Entry<String, Long> size :
+                List.of(Map.entry("memory", fields.memory()), Map.entry("disk", fields.disk()))) {
+            if (size.getValue() % MB != 0) {
+                problems.add(size.getKey() + " must be a whole number of megabytes, such as \"1500m\".");
             }
         }
-        for (String port : Values.textsOf(settings, "publish_ports")) {
+        for (String port : fields.publishPorts()) {
             if (!port.matches("\\d{1,5}:\\d{1,5}(/(tcp|udp))?")) {
                 problems.add("publish_ports: \"" + port
                         + "\" is not a valid port mapping. Use a value such as \"8080:80\" or \"53:53/udp\".");
@@ -129,7 +147,8 @@ public record VmSettings(
      * the machine.
      */
     public static Entries storableSettings(Entries settings) {
-        boolean imageMayBeSecret = Values.textOf(settings, "image")
+        boolean imageMayBeSecret = READER.read(settings)
+                .image()
                 .filter(text -> text.matches(".*[?@].*"))
                 .isPresent();
         Entries storable = settings.with("checksum", Value.NOTHING);

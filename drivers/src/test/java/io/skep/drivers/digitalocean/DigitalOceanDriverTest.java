@@ -13,6 +13,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
@@ -174,7 +175,7 @@ class DigitalOceanDriverTest extends PoweredContract {
                         "open_ports",
                         Values.texts(List.of("70000", "90-80", "1-65536/udp", "0", "80-80", "1-65535/udp")));
 
-        assertThat(DropletSettings.validate(settings))
+        assertThat(driver().problems(settings))
                 .map(problem -> problem.split("\"", 3)[1])
                 .containsExactly("70000", "90-80", "1-65536/udp");
     }
@@ -339,7 +340,7 @@ class DigitalOceanDriverTest extends PoweredContract {
 
     @Test
     void refuses_tags_and_user_data_beyond_the_limits() {
-        assertThat(DropletSettings.validate(Entries.NONE
+        assertThat(driver().problems(Entries.of(settings())
                         .with("tags", Values.texts(List.of("env:prod", "a b", "x".repeat(256))))
                         .with("user_data", Values.text("ü".repeat(33_000)))))
                 .hasSize(3);
@@ -443,5 +444,26 @@ class DigitalOceanDriverTest extends PoweredContract {
 
         assertThat(hosts.findExternal(site, ids.dropletId())).isEmpty();
         assertThat(cloud.externalObjects()).isZero();
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        new CloudAccessChecks(driver(), sites(), settings()).assertJumpHostAndPortChangeInPlace();
+        assertThat(inboundRules()).contains("2222/tcp members").allMatch(rule -> rule.endsWith("members"));
+    }
+
+    @Test
+    void creates_a_droplet_without_a_public_address() throws Exception {
+        assertThat(new CloudAccessChecks(driver(), sites(), settings())
+                        .createPrivate()
+                        .endpoint()
+                        .orElseThrow()
+                        .address())
+                .startsWith("10.110.");
+        assertThat(driver().problems(
+                                Entries.of(Map.of("public_address", Values.bool(false), "ipv6", Values.bool(true)))))
+                .satisfiesExactly(
+                        problem -> assertThat(problem).contains("ssh_from"),
+                        problem -> assertThat(problem).startsWith("ipv6"));
     }
 }

@@ -52,6 +52,7 @@ public final class FakeDigitalOcean implements MockCloud {
                     "monitoring",
                     "tags",
                     "user_data",
+                    "public_networking",
                     "vpc_uuid"));
 
     @SuppressWarnings("serial") // never serialized
@@ -359,7 +360,11 @@ public final class FakeDigitalOcean implements MockCloud {
         resource.put("region", Map.of("slug", text(resource, "region")));
         resource.put("size_slug", text(resource, "size"));
         resource.put("image", Map.of("id", 77, "slug", text(resource, "image")));
-        resource.put("networks", networks("203.0.113." + id, "10.110.0." + id));
+        resource.put(
+                "networks",
+                Boolean.FALSE.equals(resource.get("public_networking"))
+                        ? Map.of("v4", List.of(network("private", "10.110.0." + id)))
+                        : networks("203.0.113." + id, "10.110.0." + id));
     }
 
     private Optional<String> findKey(String fingerprint) {

@@ -36,6 +36,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                     "ssh_keys",
                     "networks",
                     "firewalls",
+                    "public_net",
                     "placement_group"),
             "firewalls",
             Set.of("name", "labels", "rules"),
@@ -252,7 +253,11 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             require(body.path("name").asString().matches("[A-Za-z0-9.-]{1,63}"), 400, "invalid_input");
             get("ssh_keys/" + body.at("/ssh_keys/0"));
             get("networks/" + body.at("/networks/0"));
-            ObjectNode firewall = get("firewalls/" + body.at("/firewalls/0/firewall"));
+            boolean isPublic = body.at("/public_net/enable_ipv4").asBoolean(true)
+                    || body.at("/public_net/enable_ipv6").asBoolean(true);
+            require(isPublic || !body.has("firewalls"), 422, "private_net_only_server");
+            Optional<ObjectNode> firewall =
+                    isPublic ? Optional.of(get("firewalls/" + body.at("/firewalls/0/firewall"))) : Optional.empty();
             if (body.has("placement_group")) {
                 var members =
                         get("placement_groups/" + body.path("placement_group")).withArrayProperty("servers");
@@ -262,13 +267,15 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             List.of("location", "server_type", "image")
                     .forEach(name -> object.putObject(name).set("name", body.path(name)));
             object.put("status", "running");
-            applyFirewall(firewall, id);
+            firewall.ifPresent(rules -> applyFirewall(rules, id));
             guestCalls.add(() -> {
                 Guests.Addresses addresses = guests.map(host -> host.boot(
                                 body.path("name").asString(),
                                 body.path("user_data").asString().getBytes(StandardCharsets.UTF_8)))
                         .orElse(new Guests.Addresses("127.0.8." + id % 250, "172.16.0." + id % 250));
-                object.withObject("/public_net/ipv4").put("ip", addresses.publicAddress());
+                if (isPublic) {
+                    object.withObject("/public_net/ipv4").put("ip", addresses.publicAddress());
+                }
                 object.putArray("private_net").addObject().put("ip", addresses.privateAddress());
             });
             reply.put("action", action(() -> {}));

@@ -10,6 +10,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
@@ -263,5 +264,38 @@ class HetznerDriverTest extends PoweredContract {
     @Test
     void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("hetzner", folder, cloud.environment()).run(text -> text, this::objects);
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        new CloudAccessChecks(driver(), sites(), settings()).assertJumpHostAndPortChangeInPlace();
+        assertThat(cloud.all("firewalls"))
+                .singleElement()
+                .satisfies(firewall -> assertThat(firewall.path("rules")).isEmpty());
+
+        Map<String, Value> direct = new TreeMap<>(settings());
+        direct.put("port", Values.number(2222));
+        driver().create(sites().site(direct), sites().tag("alpha"));
+        assertThat(cloud.all("firewalls").getFirst().at("/rules/0/port").asString())
+                .isEqualTo("2222");
+    }
+
+    @Test
+    void a_server_without_a_public_address_gets_no_firewall() throws Exception {
+        assertThat(new CloudAccessChecks(driver(), sites(), settings())
+                        .createPrivate()
+                        .endpoint()
+                        .orElseThrow()
+                        .address())
+                .startsWith("172.16.");
+        assertThat(cloud.all("firewalls")).isEmpty();
+        assertThat(check("public_address", "false")).singleElement().asString().contains("NAT gateway");
+        assertThat(driver().problems(Entries.of(settings()).with("public_address", Values.bool(false))))
+                .singleElement()
+                .asString()
+                .startsWith("ssh_from has no effect");
+
+        driver().destroy(sites().site(Map.of()), sites().tag("alpha"));
+        assertThat(objects()).isZero();
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.util.Set;
@@ -20,7 +21,7 @@ final class CrashingDocker implements DockerCli {
     }
 
     @Override
-    public CommandResult run(DockerCommand command) throws RemoteException, InterruptedException {
+    public CommandResult run(ToolCommand command) throws RemoteException, InterruptedException {
         CommandResult output = delegate.run(command);
         if (isMutating(command) && remaining.decrementAndGet() == 0) {
             throw new Killed(command.toString());
@@ -28,7 +29,7 @@ final class CrashingDocker implements DockerCli {
         return output;
     }
 
-    static boolean isMutating(DockerCommand command) {
+    static boolean isMutating(ToolCommand command) {
         String verb = command.args().getFirst();
         return verb.equals("network")
                 ? !Set.of("ls", "inspect").contains(command.args().get(1))

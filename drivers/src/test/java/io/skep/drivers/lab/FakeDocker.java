@@ -1,5 +1,6 @@
 package io.skep.drivers.lab;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ final class FakeDocker implements DockerCli {
     private int lastId;
 
     @Override
-    public synchronized CommandResult run(DockerCommand command) {
+    public synchronized CommandResult run(ToolCommand command) {
         commandLines.add(command.toString());
         List<String> args = command.args();
         return switch (args.getFirst()) {
@@ -140,7 +141,7 @@ final class FakeDocker implements DockerCli {
                                 container.environment));
     }
 
-    private CommandResult unpack(String id, DockerCommand command) {
+    private CommandResult unpack(String id, ToolCommand command) {
         container(id).extractedBytes = command.input().orElseThrow().length;
         return success("");
     }

@@ -3,6 +3,7 @@ package io.skep.drivers.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -138,7 +139,7 @@ class LabCommandsTest {
 
     @Test
     void keys_reach_a_container_through_standard_input() {
-        DockerCommand command = LabCommands.extractTar("c1", "secret".getBytes(StandardCharsets.UTF_8));
+        ToolCommand command = LabCommands.extractTar("c1", "secret".getBytes(StandardCharsets.UTF_8));
         assertThat(command).hasToString("docker cp - c1:/");
         assertThat(command.input()).isPresent();
     }

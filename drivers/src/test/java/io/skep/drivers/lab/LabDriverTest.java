@@ -8,6 +8,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
@@ -48,14 +49,14 @@ class LabDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        docker.add(LabContainers.nameFor(tag), Map.of("made-by", "hand"));
+        docker.add(HostLabels.localName(tag), Map.of("made-by", "hand"));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
         return docker.containers.values().stream()
-                .filter(each -> each.name.equals(LabContainers.nameFor(tag)))
+                .filter(each -> each.name.equals(HostLabels.localName(tag)))
                 .map(Object::toString)
                 .toList();
     }
@@ -285,7 +286,7 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void rejects_and_keeps_a_network_that_skep_did_not_create() {
-        docker.run(DockerCommand.of("network", "create", "--driver", "bridge", "skep-" + topology));
+        docker.run(LabCommands.docker("network", "create", "--driver", "bridge", "skep-" + topology));
         assertThatThrownBy(() -> create("alpha", Map.of())).hasMessageContaining("skep did not create it");
         assertThat(docker.networks).hasSize(1);
     }

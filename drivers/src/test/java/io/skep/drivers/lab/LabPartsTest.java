@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
@@ -142,7 +143,7 @@ class LabPartsTest {
     @Test
     void container_names_contain_only_characters_that_docker_allows() {
         HostTag tag = new HostTag(new Ownership("My shop/2", "l"), Address.of("host", "a"), "web_1");
-        assertThat(LabContainers.nameFor(tag)).isEqualTo("My-shop-2-web_1");
+        assertThat(HostLabels.localName(tag)).isEqualTo("My-shop-2-web_1");
     }
 
     @Test

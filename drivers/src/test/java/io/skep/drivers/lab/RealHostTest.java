@@ -33,7 +33,7 @@ class RealHostTest {
     @TempDir
     private Path directory;
 
-    private final DockerCli docker = new DockerProcess();
+    private final DockerCli docker = new DockerCli.Installed();
     private final LabDriver driver = new LabDriver(docker, SshReadiness.DEFAULT);
     private final String topology = "real" + Long.toString(System.nanoTime(), 36);
 
@@ -72,7 +72,7 @@ class RealHostTest {
         trySsh(host, "systemctl reboot --force");
         awaitReboot(host, before);
         assertThat(driver.find(sites().site(Map.of()), sites().tag("alpha"))).contains(host);
-        docker.runChecked(DockerCommand.of("restart", host.id()));
+        docker.runChecked(LabCommands.docker("restart", host.id()));
         assertThat(ssh(host, "ls /root/kept")).isEqualTo("/root/kept\n");
     }
 
@@ -90,7 +90,7 @@ class RealHostTest {
     @Test
     void a_stopped_host_with_a_lost_login_key_is_not_ready_until_create_runs_again() throws Exception {
         Found host = create(Map.of());
-        docker.runChecked(DockerCommand.of("stop", "--time", "1", host.id()));
+        docker.runChecked(LabCommands.docker("stop", "--time", "1", host.id()));
         new LoginKey(sites().site(Map.of()), "lab").remove();
         Optional<Found> stopped = driver.find(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(stopped).map(Found::ready).contains(false);
@@ -115,9 +115,9 @@ class RealHostTest {
         assertThat(ssh(host, "findmnt -no SOURCE /var/lib/docker; touch /var/lib/docker/kept"))
                 .isEqualTo("/dev/ubdb\n");
 
-        docker.runChecked(DockerCommand.of("restart", host.id()));
+        docker.runChecked(LabCommands.docker("restart", host.id()));
         assertThat(ssh(host, "ls /var/lib/docker/kept; touch /root/too; sync")).isEqualTo("/var/lib/docker/kept\n");
-        docker.runChecked(DockerCommand.of("kill", host.id()));
+        docker.runChecked(LabCommands.docker("kill", host.id()));
         new LoginKey(sites().site(Map.of()), "lab").remove();
         Found restored = create(Map.of("system", Values.text("debian:trixie"), "kernel", Values.text("own")));
 

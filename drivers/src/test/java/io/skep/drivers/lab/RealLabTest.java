@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.SshReadiness;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("hosts")
 class RealLabTest extends PoweredContract {
 
-    private final DockerCli docker = new DockerProcess();
+    private final DockerCli docker = new DockerCli.Installed();
 
     @Override
     protected Driver driver() {
@@ -34,8 +35,8 @@ class RealLabTest extends PoweredContract {
 
     private Stream<String> ownedObjectIds() throws Exception {
         String label = "label=io.skep.topology=" + topology;
-        String containers = docker.runChecked(DockerCommand.of("ps", "--all", "--quiet", "--filter", label));
-        String networks = docker.runChecked(DockerCommand.of("network", "ls", "--quiet", "--filter", label));
+        String containers = docker.runChecked(LabCommands.docker("ps", "--all", "--quiet", "--filter", label));
+        String networks = docker.runChecked(LabCommands.docker("network", "ls", "--quiet", "--filter", label));
         return Stream.concat(containers.lines(), networks.lines());
     }
 
@@ -43,19 +44,19 @@ class RealLabTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws Exception {
         String image = new HostImage(docker, LocalMachine.current())
                 .ensure(LabSettings.of(sites().site(settings()).settings()), sites().site(settings()));
-        docker.runChecked(DockerCommand.of("create", "--name", LabContainers.nameFor(tag), image, "/bin/true"));
+        docker.runChecked(LabCommands.docker("create", "--name", HostLabels.localName(tag), image, "/bin/true"));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        return docker.runChecked(DockerCommand.of("inspect", LabContainers.nameFor(tag)));
+        return docker.runChecked(LabCommands.docker("inspect", HostLabels.localName(tag)));
     }
 
     @AfterEach
     void clean_up() throws Exception {
-        docker.run(DockerCommand.of("rm", "--force", "--volumes", topology + "-alpha", topology + "-beta"));
-        docker.run(DockerCommand.of("network", "rm", "skep-" + topology));
+        docker.run(LabCommands.docker("rm", "--force", "--volumes", topology + "-alpha", topology + "-beta"));
+        docker.run(LabCommands.docker("network", "rm", "skep-" + topology));
         assertThat(ownedObjectIds()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.skep.drivers.Driver;
 import io.skep.drivers.contract.MockCloud;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,9 +80,7 @@ public final class FakeOpenStack implements MockCloud {
     /** Returns a driver for this mock that waits in simulated time. */
     public Driver driver() {
         return new OpenStackDriver(
-                environment(),
-                JdkHttpTransport.forCloud(Optional.empty()),
-                new OpenStackTiming(faults.time, faults.time));
+                environment(), JdkHttpTransport.forCloud(Optional.empty()), new Waiting(faults.time, faults.time));
     }
 
     /** Adds a running server and its key pair as Docker Machine creates them, and returns the server's ID. */

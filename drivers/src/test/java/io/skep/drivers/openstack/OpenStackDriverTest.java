@@ -7,10 +7,12 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.JdkHttpTransport;
@@ -49,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 class OpenStackDriverTest extends PoweredContract {
 
     private final FakeOpenStack cloud = new FakeOpenStack();
-    private final OpenStackTiming timing = new OpenStackTiming(cloud.faults.time, cloud.faults.time);
+    private final Waiting timing = new Waiting(cloud.faults.time, cloud.faults.time);
 
     OpenStackDriverTest() throws IOException {}
 
@@ -160,7 +162,7 @@ class OpenStackDriverTest extends PoweredContract {
                         "open_ports",
                         Values.texts(List.of("70000", "90-80", "1-65536/udp", "0", "80-80", "1-65535/udp")));
 
-        assertThat(OpenStackSettings.validate(settings))
+        assertThat(driver().problems(settings))
                 .map(problem -> problem.split("\"", 3)[1])
                 .containsExactly("70000", "90-80", "1-65536/udp", "0");
     }
@@ -433,5 +435,11 @@ class OpenStackDriverTest extends PoweredContract {
     void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("openstack", folder, cloud.environment())
                 .run(text -> text.replace("\"public\"", "\"world\""), this::objects);
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        new CloudAccessChecks(driver(), sites(), settings()).assertJumpHostAndPortChangeInPlace();
+        assertThat(inboundRules()).contains("2222/tcp members").allMatch(rule -> rule.endsWith("members"));
     }
 }

@@ -12,6 +12,9 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.MockCloud;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
+import io.skep.drivers.support.CloudPorts;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.text.value.Value;
@@ -37,7 +40,7 @@ class OpenStackProjectTest {
     private final OpenStackDriver driver = new OpenStackDriver(
             cloud.environment(),
             JdkHttpTransport.forCloud(Optional.empty()),
-            new OpenStackTiming(cloud.faults.time, cloud.faults.time));
+            new Waiting(cloud.faults.time, cloud.faults.time));
     private final Sites sites;
 
     OpenStackProjectTest(@TempDir Path folder) throws IOException {
@@ -144,7 +147,9 @@ class OpenStackProjectTest {
     void reads_the_open_ports_that_earlier_releases_stored() {
         assertThat(new OpenStackMetadata(Map.of("io.skep.openings", "tcp,22,22,192.0.2.0/24 udp,53,53,0.0.0.0/0"))
                         .openPorts())
-                .containsExactly(new OpenPorts("tcp", 22, 22, "192.0.2.0/24"), OpenPorts.parsePublic("53/udp"));
+                .containsExactly(
+                        new OpenPorts(CloudPorts.of("tcp", 22), "192.0.2.0/24"),
+                        new OpenPorts(CloudPorts.of("udp", 53), "0.0.0.0/0"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.skep.drivers.qemu;
 
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,10 +32,10 @@ final class FakeQemu implements Qemu {
     }
 
     @Override
-    public synchronized CommandResult run(QemuCommand command) {
+    public synchronized CommandResult run(ToolCommand command) {
         commandLines.add(command.toString());
         List<String> args = command.args();
-        switch (args.getFirst()) {
+        switch (command.program()) {
             case "qemu-img" -> create(Path.of(args.get(args.size() - 2)));
             case "qemu-system-x86_64" -> start(args);
             default -> throw new AssertionError("unknown: " + command);

@@ -3,6 +3,7 @@ package io.skep.drivers.qemu;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.DriverContract;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
@@ -62,7 +63,7 @@ class RealQemuTest extends DriverContract {
     private record CrashingQemu(Qemu delegate, AtomicInteger remaining) implements Qemu {
 
         @Override
-        public CommandResult run(QemuCommand command) throws RemoteException, InterruptedException {
+        public CommandResult run(ToolCommand command) throws RemoteException, InterruptedException {
             CommandResult output = delegate.run(command);
             countOperation(command.toString());
             return output;

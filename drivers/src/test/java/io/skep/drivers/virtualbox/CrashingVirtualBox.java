@@ -1,6 +1,7 @@
 package io.skep.drivers.virtualbox;
 
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
@@ -14,7 +15,7 @@ record CrashingVirtualBox(VBoxManage delegate, AtomicInteger remaining) implemen
     private static final Set<String> READ_ONLY = Set.of("list", "showvminfo", "getextradata", "convertfromraw");
 
     @Override
-    public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
+    public CommandResult run(ToolCommand command) throws RemoteException, InterruptedException {
         CommandResult output = delegate.run(command);
         if (!READ_ONLY.contains(command.args().getFirst()) && remaining.decrementAndGet() == 0) {
             throw new Killed(command.toString());

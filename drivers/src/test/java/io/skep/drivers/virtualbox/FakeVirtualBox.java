@@ -1,5 +1,6 @@
 package io.skep.drivers.virtualbox;
 
+import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +40,7 @@ final class FakeVirtualBox implements VBoxManage {
     }
 
     @Override
-    public synchronized CommandResult run(VBoxCommand command) {
+    public synchronized CommandResult run(ToolCommand command) {
         commandLines.add(command.toString());
         List<String> args = command.args();
         String second = args.get(1);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
@@ -89,7 +90,7 @@ class RealVirtualBoxTest extends PoweredContract {
         int registered = 0;
         for (String kind : List.of("vms", "hdds", "dvds")) {
             registered += (int) vboxManage()
-                    .runChecked(VBoxCommand.of("list", kind))
+                    .runChecked(VBoxCommands.vbox("list", kind))
                     .lines()
                     .filter(line -> line.contains(topology))
                     .count();
@@ -101,13 +102,13 @@ class RealVirtualBoxTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        vboxManage().runChecked(VBoxCommands.create(VirtualMachines.nameFor(tag), FOREIGN));
+        vboxManage().runChecked(VBoxCommands.create(HostLabels.localName(tag), FOREIGN));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        String name = VirtualMachines.nameFor(tag);
+        String name = HostLabels.localName(tag);
         return Files.readString(machines().resolve(name).resolve(name + ".vbox"));
     }
 

@@ -93,7 +93,8 @@ class VBoxCommandsTest {
 
     @Test
     void names_a_shared_folder_after_its_mount_point() {
-        assertThat(VBoxCommands.addSharedFolder("ID", FirstBootConfig.shareName("/src/app"), Path.of("/home/me/app")))
+        assertThat(VBoxCommands.addSharedFolder(
+                        "ID", VirtualBoxSettings.shareName("/src/app"), Path.of("/home/me/app")))
                 .hasToString("VBoxManage sharedfolder add ID --name src-app --hostpath /home/me/app");
     }
 

@@ -10,6 +10,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -67,7 +68,7 @@ class VirtualBoxDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        virtualBox.add(VirtualMachines.nameFor(tag), "11111111-2222-3333-4444-555555555555");
+        virtualBox.add(HostLabels.localName(tag), "11111111-2222-3333-4444-555555555555");
         return foreignNow(tag);
     }
 

@@ -38,7 +38,10 @@ record CanaryField(BlockType block, FieldSample sample, String value, String com
 
     /** What a field needs beside it to be valid: a pattern for its key, the header of a block, and a line for that block. */
     private static final List<List<String>> NEEDS = List.of(
-            List.of(".*(aws|google|hetzner|openstack).*", "driver \"\\w+\"", "ssh_from = [\"198.51.100.7/32\"]"),
+            List.of(
+                    ".*(aws|digitalocean|google|hetzner|openstack).*",
+                    "driver \"\\w+\"",
+                    "ssh_from = [\"198.51.100.7/32\"]"),
             List.of(".*google.*", "driver \"\\w+\"", "project = \"shop\""),
             List.of(".*google(?!.*zones).*", "driver \"\\w+\"", "zone = \"europe-west1-b\""),
             List.of(".*jump\\.(?!host$).*", "jump", "address = \"198.51.100.8\""),

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.ArchitectureType;
-import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 
@@ -20,7 +19,7 @@ record AmiSelector(Ec2Region region) {
     static final String DEBIAN_ACCOUNT_ID = "136693071363";
 
     Image select(AwsSettings settings) throws RemoteException, InterruptedException {
-        String configuredImage = settings.text("image").orElse("");
+        String configuredImage = settings.image().orElse("");
         if (configuredImage.startsWith("ami-")) {
             return newest(region.call(
                             "DescribeImages",
@@ -31,15 +30,15 @@ record AmiSelector(Ec2Region region) {
         }
         String architecture = architectureOf(settings.instanceType());
         String pattern = configuredImage.isEmpty() ? debianPattern(architecture) : configuredImage;
-        String owner = settings.text("image_owner").orElse(DEBIAN_ACCOUNT_ID);
+        String owner = settings.imageOwner().orElse(DEBIAN_ACCOUNT_ID);
         List<Image> matches = region.call(
                 "DescribeImages",
                 ec2 -> ec2
                         .describeImagesPaginator(request -> request.owners(owner)
                                 .filters(
-                                        filter("name", pattern),
-                                        filter("state", "available"),
-                                        filter("architecture", architecture)))
+                                        Ec2Region.filter("name", pattern),
+                                        Ec2Region.filter("state", "available"),
+                                        Ec2Region.filter("architecture", architecture)))
                         .images()
                         .stream()
                         .toList());
@@ -72,9 +71,5 @@ record AmiSelector(Ec2Region region) {
                 .findFirst()
                 .orElseThrow(() -> new UserError("Instance type " + instanceType
                         + " supports neither x86_64 nor arm64. Choose another instance_type."));
-    }
-
-    private static Filter filter(String name, String value) {
-        return Filter.builder().name(name).values(value).build();
     }
 }

@@ -58,7 +58,7 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
 
     @Override
     public Schema settings() {
-        return AwsSchema.SCHEMA;
+        return AwsSettings.SCHEMA;
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
 
     @Override
     public List<String> problems(Entries settings) {
-        return new AwsSettingsValidator(settings).validate();
+        return new AwsSettings.Validator(settings).validate();
     }
 
     @Override
@@ -94,9 +94,7 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     /** Returns the supported power states. AWS can terminate a one-time spot instance but cannot stop it. */
     @Override
     public Set<Power> supportedPowerStates(Entries settings) {
-        return Values.boolOf(settings, "spot").orElse(false)
-                ? Set.of(Power.ON)
-                : Set.of(Power.OFF, Power.KILLED, Power.ON);
+        return AwsSettings.of(settings).spot() ? Set.of(Power.ON) : Set.of(Power.OFF, Power.KILLED, Power.ON);
     }
 
     @Override

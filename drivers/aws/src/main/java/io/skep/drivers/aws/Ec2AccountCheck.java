@@ -32,20 +32,19 @@ final class Ec2AccountCheck {
     Ec2AccountCheck(Ec2Clients clients, Site site) {
         this.clients = clients;
         this.site = site;
-        this.settings = new AwsSettings(site.settings());
+        this.settings = AwsSettings.known(site.settings());
     }
 
     CloudAccount run() throws RemoteException, InterruptedException {
         AwsCredentials credentials = clients.requireCredentials();
-        if (settings.text("region").isEmpty()) {
+        if (settings.region().isEmpty()) {
             warnings.add("The AWS account was not checked, because region is not known yet.");
         } else {
-            Ec2Region region = clients.forRegion(settings.region(), settings.text("endpoint"), site::say);
+            Ec2Region region = clients.forRegion(settings.region(), settings.endpoint(), site::say);
             ifAllowed("region", this::checkRegion);
             ifAllowed("zones and subnet", () -> checkSubnets(region));
             ifAllowed(
-                    "security groups",
-                    () -> new Ec2SecurityGroups(region).resolveConfigured(settings, settings.text("vpc")));
+                    "security groups", () -> new Ec2SecurityGroups(region).resolveConfigured(settings, settings.vpc()));
             ifAllowed("instance_type and image", () -> checkTypeAndImage(region));
         }
         return new CloudAccount(describeAccount(credentials), warnings);
@@ -73,7 +72,7 @@ final class Ec2AccountCheck {
 
     /** A region that the SDK does not know is either new or misspelled, and a misspelled one has no endpoint to ask. */
     private void checkRegion() throws RemoteException, InterruptedException {
-        if (settings.text("endpoint").isPresent() || Region.regions().contains(Region.of(settings.region()))) {
+        if (settings.endpoint().isPresent() || Region.regions().contains(Region.of(settings.region()))) {
             return;
         }
         List<String> regions = clients.listRegions(site::say);
@@ -92,19 +91,18 @@ final class Ec2AccountCheck {
                 .findFirst()
                 .map(Subnet::ownerId);
         if (subnets.stream().noneMatch(subnet -> Boolean.TRUE.equals(subnet.defaultForAz()))
-                && settings.text("vpc").isEmpty()
-                && settings.text("subnet").isEmpty()) {
+                && settings.vpc().isEmpty()
+                && settings.subnet().isEmpty()) {
             // Only a warning, because vpc or subnet may be set but not known yet.
             warnings.add("Region " + settings.region()
                     + " has no default subnet. Set vpc or subnet, or run `aws ec2 create-default-vpc`.");
         }
-        require("subnet", settings.text("subnet").stream().toList(), subnets, Subnet::subnetId);
-        require("vpc", settings.text("vpc").stream().toList(), subnets, Subnet::vpcId);
+        require("subnet", settings.subnet().stream().toList(), subnets, Subnet::subnetId);
+        require("vpc", settings.vpc().stream().toList(), subnets, Subnet::vpcId);
         List<Subnet> inVpc = subnets.stream()
-                .filter(subnet ->
-                        settings.text("vpc").map(subnet.vpcId()::equals).orElse(true))
+                .filter(subnet -> settings.vpc().map(subnet.vpcId()::equals).orElse(true))
                 .toList();
-        require("zones", settings.zones(), inVpc, Subnet::availabilityZone);
+        require("zones", settings.zoneNames(), inVpc, Subnet::availabilityZone);
     }
 
     private void require(String setting, List<String> values, List<Subnet> subnets, Function<Subnet, String> property) {
@@ -118,15 +116,14 @@ final class Ec2AccountCheck {
     }
 
     private void checkTypeAndImage(Ec2Region region) throws RemoteException, InterruptedException {
-        Optional<String> name = settings.text("instance_type");
+        String name = settings.instanceType();
         if (name.isEmpty()) {
             return;
         }
-        InstanceTypeInfo type = findType(region, name.get());
-        boolean ownerMayBeUnknown = settings.text("image")
-                        .filter(image -> !image.startsWith("ami-"))
-                        .isPresent()
-                && settings.text("image_owner").isEmpty();
+        InstanceTypeInfo type = findType(region, name);
+        boolean ownerMayBeUnknown =
+                settings.image().filter(image -> !image.startsWith("ami-")).isPresent()
+                        && settings.imageOwner().isEmpty();
         Image image;
         try {
             image = new AmiSelector(region).select(settings);
@@ -141,22 +138,19 @@ final class Ec2AccountCheck {
                 throw e;
             }
             throw new UserError(
-                    "image: " + settings.text("image").orElse("") + " is not available in " + region.name()
+                    "image: " + settings.image().orElse("") + " is not available in " + region.name()
                             + ". AMI IDs are specific to a region.",
                     e);
         }
         if (!type.processorInfo().supportedArchitecturesAsStrings().contains(image.architectureAsString())) {
             throw new UserError("image: " + image.imageId() + " is built for " + image.architectureAsString()
-                    + ", which " + name.get() + " does not run. Change image or instance_type.");
+                    + ", which " + name + " does not run. Change image or instance_type.");
         }
     }
 
     private static InstanceTypeInfo findType(Ec2Region region, String name)
             throws RemoteException, InterruptedException {
-        Filter family = Filter.builder()
-                .name("instance-type")
-                .values(name.split("[.]", -1)[0] + ".*")
-                .build();
+        Filter family = Ec2Region.filter("instance-type", name.split("[.]", -1)[0] + ".*");
         List<InstanceTypeInfo> types = region.call(
                 "DescribeInstanceTypes",
                 ec2 -> ec2.describeInstanceTypesPaginator(request -> request.filters(family)).instanceTypes().stream()

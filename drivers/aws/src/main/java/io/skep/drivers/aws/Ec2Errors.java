@@ -1,5 +1,6 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.support.ApiException;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.CapacityShortage;
 import java.util.Map;
@@ -12,11 +13,11 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
  */
 final class Ec2Errors {
 
-    private static final int MAX_MESSAGE_LENGTH = 200;
-
     private static final Map<String, String> EXTRA_PERMISSION_HINTS = Map.of(
-            "RunInstances", ". Tagging also requires ec2:CreateTags, and instance_profile requires iam:PassRole",
-            "CreateSecurityGroup", ". Tagging also requires ec2:CreateTags");
+            "RunInstances",
+            ". Tagging also requires ec2:CreateTags, and instance_profile requires iam:PassRole",
+            "CreateSecurityGroup",
+            ". Tagging also requires ec2:CreateTags");
 
     private Ec2Errors() {}
 
@@ -33,9 +34,9 @@ final class Ec2Errors {
                 error.awsErrorDetails() == null || error.awsErrorDetails().errorMessage() == null
                         ? ""
                         : error.awsErrorDetails().errorMessage();
+        String line = ApiException.abbreviate(apiMessage.lines().findFirst().orElse(""));
         boolean retryable = error.isThrottlingException() || HttpTransport.isTransient(error.statusCode());
-        return new Ec2ApiException(
-                code, truncate(apiMessage), describe(action, region, code, truncate(apiMessage)), retryable);
+        return new Ec2ApiException(code, line, describe(action, region, code, line), retryable);
     }
 
     /** Returns the shortage if EC2 refused to launch an instance for lack of capacity or quota. */
@@ -98,10 +99,5 @@ final class Ec2Errors {
                         + " If the instance has termination protection, disable it first";
             default -> "AWS rejected " + action + " in " + region + " (" + code + "): " + apiMessage;
         };
-    }
-
-    private static String truncate(String apiMessage) {
-        String line = apiMessage.lines().findFirst().orElse("");
-        return line.length() <= MAX_MESSAGE_LENGTH ? line : line.substring(0, MAX_MESSAGE_LENGTH) + "...";
     }
 }

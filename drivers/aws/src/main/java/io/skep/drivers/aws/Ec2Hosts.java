@@ -8,7 +8,11 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.aws.credentials.AwsCredentials;
+import io.skep.drivers.support.JumpHost;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -107,10 +111,8 @@ final class Ec2Hosts {
         if (existing.isEmpty()) {
             instances.rejectForeign(tag);
         }
-        String id = existing.isPresent()
-                ? new InstanceReconciler(region, tag, site).reconcile(existing.get())
-                : launch(region, site, tag);
-        Found host = toFound(site, new InstanceWaiter(region, tag).awaitRunning(id));
+        String id = existing.isPresent() ? reconcile(region, site, tag, existing.get()) : launch(region, site, tag);
+        Found host = toFound(site, new InstanceControl(region, tag.name()).awaitRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
                     "Instance " + id + " of host " + tag.name() + " is running but has no public address."
@@ -124,8 +126,8 @@ final class Ec2Hosts {
         Ec2Region region = regionOf(site);
         Optional<Instance> existing = new Ec2Instances(region).find(tag);
         if (existing.isPresent()) {
-            new InstanceReconciler(region, tag, site).start(existing.get());
-            new InstanceWaiter(region, tag).awaitRunning(existing.get().instanceId());
+            new InstanceControl(region, tag.name()).resume(existing.get());
+            new InstanceControl(region, tag.name()).awaitRunning(existing.get().instanceId());
         }
     }
 
@@ -154,7 +156,7 @@ final class Ec2Hosts {
                         ec2 -> ec2.terminateInstances(request -> request.instanceIds(instance.instanceId())));
             }
             if (instance.state().name() != InstanceStateName.TERMINATED) {
-                new InstanceWaiter(region, tag).awaitTerminated(instance.instanceId());
+                new InstanceControl(region, tag.name()).awaitTerminated(instance.instanceId());
             }
         }
         Ec2SecurityGroups groups = new Ec2SecurityGroups(region);
@@ -175,7 +177,7 @@ final class Ec2Hosts {
     }
 
     private String launch(Ec2Region region, Site site, HostTag tag) throws RemoteException, InterruptedException {
-        AwsSettings settings = new AwsSettings(site.settings());
+        AwsSettings settings = AwsSettings.of(site.settings());
         Ec2Placement placement = Ec2Placement.choose(region, settings, tag.name());
         ReentrantReadWriteLock lock = lockFor(region, tag);
         lock.readLock().lockInterruptibly();
@@ -183,7 +185,7 @@ final class Ec2Hosts {
             Ec2SecurityGroups securityGroups = new Ec2SecurityGroups(region);
             List<String> groups =
                     new ArrayList<>(securityGroups.resolveConfigured(settings, Optional.of(placement.vpc())));
-            if (settings.texts("security_groups").isEmpty()) {
+            if (settings.securityGroups().isEmpty()) {
                 groups.addAll(securityGroups.ensure(tag, settings, placement.vpc()));
             }
             return new InstanceLauncher(
@@ -195,19 +197,21 @@ final class Ec2Hosts {
     }
 
     private static Found toFound(Site site, Instance instance) {
-        InstanceAccess access = InstanceAccess.of(site);
+        AwsSettings settings = AwsSettings.of(site.settings());
+        Ec2KeyPair keyPair = Ec2KeyPair.of(site);
         boolean running = instance.state().name() == InstanceStateName.RUNNING;
+        boolean privately = settings.usesPrivateAddress();
+        HostTrust trust = JumpHost.trust(site, Ec2Instances.tagsOf(instance).get(Ec2Tags.HOST_KEY));
+        Optional<Endpoint> endpoint = Optional.ofNullable(
+                        privately ? instance.privateIpAddress() : instance.publicIpAddress())
+                .filter(address -> running && !address.isEmpty())
+                .map(address -> settings.sshEndpoint(site, address, settings.user(), keyPair.file(), trust));
         return new Found(
                 instance.instanceId(),
-                running
-                        && access.endpointOf(instance).isPresent()
-                        && access.keyPair().exists(),
-                running ? access.endpointOf(instance) : Optional.empty(),
-                running && !access.usesPrivateAddress()
-                        ? Optional.ofNullable(instance.privateIpAddress())
-                        : Optional.empty(),
-                observedSettings(access.settings().region(), instance)
-                        .overlaidWith(observedTags(access.settings(), instance)));
+                endpoint.isPresent() && keyPair.exists(),
+                endpoint,
+                running && !privately ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
+                observedSettings(settings.region(), instance).overlaidWith(observedTags(settings, instance)));
     }
 
     private static Entries observedSettings(String region, Instance instance) {
@@ -225,12 +229,42 @@ final class Ec2Hosts {
     }
 
     private Ec2Region regionOf(Site site) throws DriverUnavailableException {
-        AwsSettings settings = new AwsSettings(site.settings());
-        return clients.forRegion(settings.region(), settings.text("endpoint"), site::say);
+        AwsSettings settings = AwsSettings.of(site.settings());
+        if (settings.region().isEmpty()) {
+            throw new IllegalArgumentException("the settings of an aws host have no region");
+        }
+        return clients.forRegion(settings.region(), settings.endpoint(), site::say);
     }
 
     private ReentrantReadWriteLock lockFor(Ec2Region region, HostTag tag) {
         return sharedResourceLocks.computeIfAbsent(
                 new LockKey(tag.owner(), region.client()), key -> new ReentrantReadWriteLock());
+    }
+
+    /** Updates the instance's security groups and tags, starts it if necessary, and returns its ID. */
+    private String reconcile(Ec2Region region, Site site, HostTag tag, Instance instance)
+            throws RemoteException, InterruptedException {
+        String id = instance.instanceId();
+        AwsSettings settings = AwsSettings.of(site.settings());
+        Ec2KeyPair keyPair = Ec2KeyPair.of(site);
+        if (!keyPair.exists()) {
+            throw new UserError("The SSH key " + keyPair.file() + " for host " + tag.name() + " is not on this machine."
+                    + " Copy it from the machine that created the host."
+                    + " If it is lost and the host holds nothing that you need, erase and recreate the host with `skep apply -replace="
+                    + tag.address() + "`.");
+        }
+        if (settings.securityGroups().isEmpty()) {
+            new Ec2SecurityGroups(region).ensure(tag, settings, instance.vpcId());
+        }
+        if (!Ec2Instances.tagsOf(instance)
+                .tags()
+                .entrySet()
+                .containsAll(settings.tags().entrySet())) {
+            region.call(
+                    "CreateTags",
+                    ec2 -> ec2.createTags(request -> request.resources(id).tags(new Ec2Tags(settings.tags()).toSdk())));
+        }
+        new InstanceControl(region, tag.name()).resume(instance);
+        return id;
     }
 }

@@ -16,11 +16,10 @@ import java.util.Optional;
 record Ec2KeyPair(LoginKey generatedKey, Optional<Path> configuredFile) {
 
     static Ec2KeyPair of(Site site) {
-        AwsSettings settings = new AwsSettings(site.settings());
+        AwsSettings settings = AwsSettings.of(site.settings());
         // Each region has its own key, because the key is deleted with the last host in the region.
         return new Ec2KeyPair(
-                new LoginKey(site, "aws-" + settings.region()),
-                settings.text("key").map(site::path));
+                new LoginKey(site, "aws-" + settings.region()), settings.key().map(site::path));
     }
 
     Path file() {

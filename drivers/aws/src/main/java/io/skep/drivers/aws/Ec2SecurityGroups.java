@@ -34,7 +34,7 @@ record Ec2SecurityGroups(Ec2Region region) {
         Ec2Tags tags = Ec2Tags.of(tag);
         String hostGroupId = ensureGroup(
                 vpc, sharedName(tag.owner()) + "-" + sanitize(tag.name()), tags, "What a host lets in from outside");
-        boolean sshFromVpc = settings.texts("ssh_from").isEmpty() && !settings.hasPublicAddress();
+        boolean sshFromVpc = settings.sshFrom().isEmpty() && !settings.publicAddress();
         syncRules(
                 hostGroupId,
                 IngressRule.forHost(settings, sshFromVpc ? Ec2Placement.cidrBlocks(region, vpc) : List.of(), sharedId));
@@ -45,18 +45,22 @@ record Ec2SecurityGroups(Ec2Region region) {
     List<String> resolveConfigured(AwsSettings settings, Optional<String> vpc)
             throws RemoteException, InterruptedException {
         List<String> ids = new ArrayList<>();
-        for (String setting : List.of("security_groups", "extra_security_groups")) {
-            for (String group : settings.texts(setting)) {
-                // A group's name cannot start with the prefix of an ID.
-                ids.add(group.startsWith("sg-") ? group : idOf(setting, group, vpc));
-            }
+        for (String group : settings.securityGroups()) {
+            ids.add(idOf("security_groups", group, vpc));
+        }
+        for (String group : settings.extraSecurityGroups()) {
+            ids.add(idOf("extra_security_groups", group, vpc));
         }
         return ids.stream().distinct().toList();
     }
 
     private String idOf(String setting, String name, Optional<String> vpc)
             throws RemoteException, InterruptedException {
-        return list(filter("group-name", name)).stream()
+        // A group's name cannot start with the prefix of an ID.
+        if (name.startsWith("sg-")) {
+            return name;
+        }
+        return list(Ec2Region.filter("group-name", name)).stream()
                 .filter(group -> vpc.isEmpty() || vpc.get().equals(group.vpcId()))
                 .map(SecurityGroup::groupId)
                 .findFirst()
@@ -159,7 +163,8 @@ record Ec2SecurityGroups(Ec2Region region) {
 
     private Optional<String> find(String vpc, String name, Ec2Tags tags) throws RemoteException, InterruptedException {
         Optional<SecurityGroup> group =
-                list(filter("vpc-id", vpc), filter("group-name", name)).stream().findFirst();
+                list(Ec2Region.filter("vpc-id", vpc), Ec2Region.filter("group-name", name)).stream()
+                        .findFirst();
         if (group.isPresent() && !tagsOf(group.get()).hasSameOwnerAs(tags)) {
             throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and "
                     + tagsOf(group.get()).describeOwner() + ". Remove or rename it.");
@@ -257,9 +262,5 @@ record Ec2SecurityGroups(Ec2Region region) {
 
     private static String sanitize(String text) {
         return text.replaceAll("[^A-Za-z0-9._-]", "-");
-    }
-
-    private static Filter filter(String name, String value) {
-        return Filter.builder().name(name).values(value).build();
     }
 }

@@ -23,13 +23,10 @@ record Ec2Tags(Map<String, String> tags) implements HostLabels {
 
     /** Returns the tags for resources that all hosts of a topology share. */
     static Ec2Tags of(Ownership owner) {
-        return new Ec2Tags(Map.of(
-                NAME,
-                "skep-" + owner.topology(),
-                Ownership.TOPOLOGY_LABEL,
-                owner.topology(),
-                Ownership.LINEAGE_LABEL,
-                owner.lineage()));
+        return new Ec2Tags(Map.ofEntries(
+                Map.entry(NAME, "skep-" + owner.topology()),
+                Map.entry(Ownership.TOPOLOGY_LABEL, owner.topology()),
+                Map.entry(Ownership.LINEAGE_LABEL, owner.lineage())));
     }
 
     /** Returns the tags for resources of one host. */

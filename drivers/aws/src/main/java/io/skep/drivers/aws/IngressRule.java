@@ -1,9 +1,13 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudAccess.Opening;
+import io.skep.drivers.support.CloudPorts;
 import io.skep.plans.hcl.net.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.model.IpPermission;
 import software.amazon.awssdk.services.ec2.model.IpRange;
@@ -17,21 +21,14 @@ import software.amazon.awssdk.services.ec2.model.UserIdGroupPair;
  * @param source a CIDR range, or the ID of a group whose members are allowed
  * @param description the rule's description
  */
-record IngressRule(IngressPorts ports, String source, String description) {
+record IngressRule(CloudPorts ports, String source, String description) {
 
     private static final String DESCRIPTION_PREFIX = "skep: ";
 
-    /**
-     * Returns the rules that swarm nodes need among themselves. Source: docs.docker.com/engine/swarm/swarm-tutorial.
-     */
+    /** Returns the rules that swarm nodes need among themselves. IP protocol 50 is ESP, which has no ports. */
     static List<IngressRule> forSwarmMembers(String group) {
-        return List.of(
-                new IngressRule(IngressPorts.of("tcp", 2377), group, DESCRIPTION_PREFIX + "swarm management"),
-                new IngressRule(IngressPorts.of("tcp", 7946), group, DESCRIPTION_PREFIX + "swarm gossip"),
-                new IngressRule(IngressPorts.of("udp", 7946), group, DESCRIPTION_PREFIX + "swarm gossip"),
-                new IngressRule(IngressPorts.of("udp", 4789), group, DESCRIPTION_PREFIX + "overlay networks"),
-                new IngressRule(
-                        new IngressPorts("50", -1, -1), group, DESCRIPTION_PREFIX + "encrypted overlay networks"));
+        Opening esp = new Opening("encrypted overlay networks", CloudPorts.of("50", -1), List.of());
+        return of(Stream.concat(CloudAccess.SWARM.stream(), Stream.of(esp)), group);
     }
 
     /**
@@ -42,31 +39,20 @@ record IngressRule(IngressPorts ports, String source, String description) {
      * @param sharedGroupId the ID of the shared group, from which SSH is allowed if another host is the jump host
      */
     static List<IngressRule> forHost(AwsSettings settings, List<String> vpcRanges, String sharedGroupId) {
-        List<IngressRule> rules = new ArrayList<>();
-        List<String> sshRanges = settings.texts("ssh_from");
-        for (String range : sshRanges.isEmpty() && !settings.hasPublicAddress() ? vpcRanges : sshRanges) {
-            rules.add(new IngressRule(IngressPorts.of("tcp", 22), canonical(range), DESCRIPTION_PREFIX + "SSH"));
-        }
-        if (settings.usesTopologyJumpHost()) {
-            rules.add(new IngressRule(
-                    IngressPorts.of("tcp", 22), sharedGroupId, DESCRIPTION_PREFIX + "SSH through another host"));
-        }
-        for (String range : settings.texts("engine_from")) {
-            rules.add(new IngressRule(IngressPorts.of("tcp", 2376), canonical(range), DESCRIPTION_PREFIX + "engine"));
-        }
-        for (String portSpec : settings.texts("open_ports")) {
-            IngressPorts.parse(portSpec).ifPresent(ports -> {
-                rules.add(new IngressRule(ports, canonical("0.0.0.0/0"), DESCRIPTION_PREFIX + "open_ports"));
-                rules.add(new IngressRule(ports, canonical("::/0"), DESCRIPTION_PREFIX + "open_ports"));
-            });
-        }
-        return distinct(rules);
+        Stream<Opening> fromVpc = vpcRanges.stream()
+                .map(range -> new Opening("SSH", CloudPorts.of("tcp", settings.port()), List.of(range)));
+        return of(Stream.concat(fromVpc, settings.openings().stream()), sharedGroupId);
     }
 
-    /** Removes duplicates, which AWS rejects. */
-    private static List<IngressRule> distinct(List<IngressRule> rules) {
+    /** Returns one rule for each source. Omits duplicates, which AWS rejects. */
+    private static List<IngressRule> of(Stream<Opening> openings, String sharedGroupId) {
         List<IngressRule> distinct = new ArrayList<>();
-        rules.stream()
+        openings.flatMap(opening -> (opening.sources().isEmpty() ? List.of(sharedGroupId) : opening.sources())
+                        .stream()
+                                .map(source -> new IngressRule(
+                                        opening.ports().canonical(),
+                                        canonical(source),
+                                        DESCRIPTION_PREFIX + opening.purpose())))
                 .filter(rule -> distinct.stream().noneMatch(rule::allowsSameTraffic))
                 .forEach(distinct::add);
         return distinct;
@@ -76,7 +62,7 @@ record IngressRule(IngressPorts ports, String source, String description) {
     static List<IngressRule> of(SecurityGroup group) {
         List<IngressRule> rules = new ArrayList<>();
         for (IpPermission permission : group.ipPermissions()) {
-            IngressPorts ports = new IngressPorts(
+            CloudPorts ports = CloudPorts.of(
                     permission.ipProtocol(), portOrNone(permission.fromPort()), portOrNone(permission.toPort()));
             permission
                     .ipRanges()

@@ -5,10 +5,13 @@ import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import java.util.Optional;
+import java.util.function.Predicate;
 import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
-/** Inspects, powers and terminates an instance by its ID, whatever its tags. */
+/** Inspects, powers, terminates and waits for an instance by its ID, whatever its tags. */
 record InstanceControl(Ec2Region region, String hostName) {
 
     Optional<ExternalHost> find(String id) throws RemoteException, InterruptedException {
@@ -27,21 +30,28 @@ record InstanceControl(Ec2Region region, String hostName) {
             stop(instance, desired);
             return;
         }
+        resume(instance);
+        awaitRunning(id);
+    }
+
+    /** Starts the instance if it is stopped or stopping. */
+    void resume(Instance instance) throws RemoteException, InterruptedException {
+        String id = instance.instanceId();
         Status status = statusOf(instance);
         if (status == Status.STOPPING) {
-            waiter().awaitStopped(id);
+            region.progress().accept("Waiting for host " + hostName + " to stop");
+            awaitStopped(id);
         }
         if (status == Status.STOPPING || status == Status.STOPPED) {
             region.call("StartInstances", ec2 -> ec2.startInstances(request -> request.instanceIds(id)));
         }
-        waiter().awaitRunning(id);
     }
 
     void stop(Instance instance, Power desired) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         if (statusOf(instance) == Status.STARTING) {
             // EC2 refuses to stop a pending instance.
-            waiter().awaitRunning(id);
+            awaitRunning(id);
         }
         region.call(
                 "StopInstances",
@@ -51,14 +61,14 @@ record InstanceControl(Ec2Region region, String hostName) {
                         request.force(true).skipOsShutdown(true);
                     }
                 }));
-        waiter().awaitStopped(id);
+        awaitStopped(id);
     }
 
     void destroy(String id, Optional<String> keyPair) throws RemoteException, InterruptedException {
         if (findLive(id).isPresent()) {
             region.call("TerminateInstances", ec2 -> ec2.terminateInstances(request -> request.instanceIds(id)));
         }
-        waiter().awaitTerminated(id);
+        awaitTerminated(id);
         if (keyPair.isPresent()) {
             region.call("DeleteKeyPair", ec2 -> ec2.deleteKeyPair(request -> request.keyName(keyPair.get())));
         }
@@ -66,10 +76,6 @@ record InstanceControl(Ec2Region region, String hostName) {
 
     private Optional<Instance> findLive(String id) throws RemoteException, InterruptedException {
         return new Ec2Instances(region).findById(id).filter(Ec2Instances::isLive);
-    }
-
-    private InstanceWaiter waiter() {
-        return new InstanceWaiter(region, hostName);
     }
 
     private static Status statusOf(Instance instance) {
@@ -80,5 +86,57 @@ record InstanceControl(Ec2Region region, String hostName) {
             case STOPPED -> Status.STOPPED;
             default -> Status.ERROR;
         };
+    }
+
+    Instance awaitRunning(String id) throws RemoteException, InterruptedException {
+        Instance host = await(
+                id, instance -> instance.state().name() == InstanceStateName.RUNNING || !Ec2Instances.isLive(instance));
+        if (!Ec2Instances.isLive(host)) {
+            String reason = host.stateReason() == null
+                    ? "AWS gave no reason"
+                    : host.stateReason().message();
+            throw new RemoteException(
+                    "Instance " + id + " of host " + hostName + " terminated immediately after it started: " + reason,
+                    false);
+        }
+        return host;
+    }
+
+    void awaitStopped(String id) throws RemoteException, InterruptedException {
+        await(id, instance -> instance.state().name() == InstanceStateName.STOPPED || !Ec2Instances.isLive(instance));
+    }
+
+    /** Waits until the instance is terminated, or EC2 no longer lists it. */
+    void awaitTerminated(String id) throws RemoteException, InterruptedException {
+        if (!region.stateChangePolicy()
+                .await(() -> new Ec2Instances(region)
+                        .findById(id)
+                        .filter(instance -> instance.state().name() != InstanceStateName.TERMINATED)
+                        .isEmpty())) {
+            throw RemoteException.stillOpen("Instance " + id + " of host " + hostName
+                    + " is still shutting-down. Run the command again to continue waiting");
+        }
+    }
+
+    private Instance await(String id, Predicate<Instance> condition) throws RemoteException, InterruptedException {
+        Backoff backoff = region.stateChangePolicy().start();
+        while (true) {
+            Instance instance = describe(id);
+            if (condition.test(instance)) {
+                return instance;
+            }
+            if (!backoff.awaitNext()) {
+                throw RemoteException.stillOpen("Instance " + id + " of host " + hostName + " is still "
+                        + instance.state().nameAsString() + ". Run the command again to continue waiting");
+            }
+        }
+    }
+
+    private Instance describe(String id) throws RemoteException, InterruptedException {
+        return region.consistencyPolicy()
+                .poll(() -> new Ec2Instances(region).findById(id))
+                .orElseThrow(() -> new RemoteException(
+                        "EC2 does not list instance " + id + " of host " + hostName + " yet. Run the command again",
+                        true));
     }
 }

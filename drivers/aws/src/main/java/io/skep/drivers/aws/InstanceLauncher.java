@@ -7,13 +7,17 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import software.amazon.awssdk.services.ec2.model.BlockDeviceMapping;
+import software.amazon.awssdk.services.ec2.model.EbsBlockDevice;
 import software.amazon.awssdk.services.ec2.model.HttpTokensState;
 import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.Instance;
@@ -29,6 +33,8 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
 /** Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier requests. */
 record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, String authorizedKey) {
+    private static final int DEFAULT_ROOT_GIB = 16;
+    private static final String DATA_DEVICE = "/dev/sdf";
 
     private static final int MAX_USER_DATA_BYTES = 16 << 10;
     private static final int MAX_TERMINATED_REPLIES = 5;
@@ -47,7 +53,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
         // EC2 remembers a token for a day or more, but lists its instance for an hour. Any number may thus be spent.
         int terminatedReplies = 0;
         while (terminatedReplies < MAX_TERMINATED_REPLIES) {
-            String token = ClientToken.of(tag, groups, spent);
+            String token = clientToken(tag, groups, spent);
             Optional<Instance> launched =
                     runInstance(request.toBuilder().clientToken(token).build(), placement);
             if (launched.filter(Ec2Instances::isLive).isPresent()) {
@@ -98,7 +104,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                 .maxCount(1)
                 .imageId(image.imageId())
                 .instanceType(settings.instanceType())
-                .blockDeviceMappings(new BlockDevices(settings).mappingsFor(image))
+                .blockDeviceMappings(mappingsFor(image))
                 .userData(userData(hostKey))
                 .metadataOptions(options -> options.httpEndpoint(InstanceMetadataEndpointState.ENABLED)
                         .httpTokens(HttpTokensState.REQUIRED)
@@ -107,17 +113,17 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                         .deviceIndex(0)
                         .subnetId(placement.subnet())
                         .groups(groups)
-                        .associatePublicIpAddress(settings.hasPublicAddress())
+                        .associatePublicIpAddress(settings.publicAddress())
                         .deleteOnTermination(true)
                         .build())
                 .tagSpecifications(tagSpecifications(hostKey));
-        settings.text("instance_profile")
+        settings.instanceProfile()
                 .ifPresent(profile -> request.iamInstanceProfile(builder ->
                         (profile.startsWith("arn:") ? builder.arn(profile) : builder.name(profile)).build()));
-        if (settings.isEnabled("monitoring")) {
+        if (settings.monitoring()) {
             request.monitoring(monitoring -> monitoring.enabled(true));
         }
-        if (settings.isEnabled("spot")) {
+        if (settings.spot()) {
             request.instanceMarketOptions(spotOptions());
         }
         return request.build();
@@ -133,7 +139,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                 .spotOptions(options -> {
                     options.spotInstanceType(SpotInstanceType.ONE_TIME)
                             .instanceInterruptionBehavior(InstanceInterruptionBehavior.TERMINATE);
-                    settings.text("spot_price").ifPresent(options::maxPrice);
+                    settings.spotPrice().ifPresent(options::maxPrice);
                 })
                 .build();
     }
@@ -154,8 +160,8 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     private String userData(SshKey hostKey) {
         CloudInit cloudInit = new CloudInit(tag.name(), settings.user(), hostKey, authorizedKey);
         List<String> extraParts = new ArrayList<>();
-        new BlockDevices(settings).dataDiskScript().ifPresent(extraParts::add);
-        settings.text("user_data").ifPresent(extraParts::add);
+        dataDiskScript().ifPresent(extraParts::add);
+        settings.userData().ifPresent(extraParts::add);
         String text =
                 extraParts.isEmpty() ? cloudInit.userData() : cloudInit.userData(extraParts.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -165,5 +171,85 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                     + " bytes. Shorten user_data.");
         }
         return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    private List<BlockDeviceMapping> mappingsFor(Image image) {
+        List<BlockDeviceMapping> disks = new ArrayList<>();
+        disks.add(disk(
+                image.rootDeviceName(),
+                gibibytes(settings.diskSize()).orElseGet(() -> Math.max(DEFAULT_ROOT_GIB, rootSizeOf(image)))));
+        gibibytes(settings.dataSize()).ifPresent(size -> disks.add(disk(DATA_DEVICE, size)));
+        return disks;
+    }
+
+    /**
+     * Returns the first-boot script that formats the data disk and mounts the engine's directories on it, or empty if
+     * the host has no data disk. The device name depends on the instance type, so the script looks for a blank disk of
+     * the right size.
+     */
+    private Optional<String> dataDiskScript() {
+        return gibibytes(settings.dataSize()).map(size -> """
+                #!/bin/sh
+                set -eu
+                for name in $(lsblk --bytes --nodeps --noheadings --output NAME,SIZE | awk '$2 == %d { print $1 }'); do
+                    [ -z "$(lsblk --noheadings --output FSTYPE,PARTTYPE "/dev/$name" | tr -d ' \\n')" ] || continue
+                    mkfs.ext4 -q -L skep-data "/dev/$name"
+                    break
+                done
+                mkdir -p /srv/skep-data
+                echo 'LABEL=skep-data /srv/skep-data ext4 defaults,nofail 0 2' >> /etc/fstab
+                mount /srv/skep-data
+                for folder in docker containerd; do
+                    mkdir -p "/srv/skep-data/$folder" "/var/lib/$folder"
+                    echo "/srv/skep-data/$folder /var/lib/$folder none bind,nofail,x-systemd.requires-mounts-for=/srv/skep-data 0 0" >> /etc/fstab
+                    mount "/var/lib/$folder"
+                done
+                """.formatted((long) size << 30));
+    }
+
+    private BlockDeviceMapping disk(String device, int size) {
+        EbsBlockDevice.Builder disk = EbsBlockDevice.builder()
+                .volumeSize(size)
+                .volumeType(settings.diskType())
+                .encrypted(settings.diskEncrypted())
+                .deleteOnTermination(true);
+        settings.diskIops().ifPresent(disk::iops);
+        settings.diskThroughput().ifPresent(disk::throughput);
+        settings.diskKey().ifPresent(disk::kmsKeyId);
+        return BlockDeviceMapping.builder().deviceName(device).ebs(disk.build()).build();
+    }
+
+    private static int rootSizeOf(Image image) {
+        return image.blockDeviceMappings().stream()
+                .filter(mapping -> mapping.deviceName().equals(image.rootDeviceName()))
+                .map(BlockDeviceMapping::ebs)
+                .filter(disk -> disk != null && disk.volumeSize() != null)
+                .mapToInt(EbsBlockDevice::volumeSize)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static Optional<Integer> gibibytes(Optional<Long> size) {
+        return size.map(bytes -> Math.toIntExact(bytes >> 30));
+    }
+
+    /**
+     * Returns the idempotency token for a host's next instance, by which EC2 recognizes two requests for the same instance,
+     * even if they come from different processes.
+     *
+     * @param groups the IDs of the host's security groups. Its own group is deleted with it, so a host that is created
+     *     again does not repeat the tokens of its predecessors.
+     * @param spent the IDs of the host's terminated instances that EC2 still lists, and the tokens that it has refused
+     */
+    static String clientToken(HostTag tag, List<String> groups, SortedSet<String> spent) {
+        String identity = String.join(
+                "\n",
+                tag.owner().topology(),
+                tag.owner().lineage(),
+                tag.address().toString(),
+                tag.name(),
+                String.join(" ", groups),
+                String.join(" ", spent));
+        return Digests.hex("SHA-256", identity.getBytes(StandardCharsets.UTF_8));
     }
 }

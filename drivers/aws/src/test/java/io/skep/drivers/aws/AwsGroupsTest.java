@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.DriverContract.Killed;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.apply.Ownership;
@@ -184,5 +185,15 @@ class AwsGroupsTest {
         assertThat(account.countResources(topology)).isEqualTo(2);
         account.driver().destroy(behindJumpHost, beta);
         assertThat(account.countResources(topology)).isZero();
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        new CloudAccessChecks(
+                        account.driver(),
+                        new Sites(directory, topology, "lineage-1"),
+                        Ec2TestAccount.settings(Map.of()))
+                .assertJumpHostAndPortChangeInPlace();
+        assertThat(rules()).contains("tcp 2222-2222 members").allMatch(rule -> rule.endsWith("members"));
     }
 }

@@ -11,16 +11,14 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads the resources that an instance refers to. Images and networks may belong to another project. */
 record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests requests) {
 
     List<String> listZones() throws RemoteException {
-        return requests
-                .list("Listing the zones", () -> config.zones().list(project).iterateAll())
-                .stream()
-                .map(Zone::getName)
-                .toList();
+        return names("Listing the zones", () -> config.zones().list(project).iterateAll(), Zone::getName);
     }
 
     Optional<MachineType> findMachineType(String zone, String name) throws RemoteException {
@@ -29,13 +27,10 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
     }
 
     List<String> listMachineTypes(String zone) throws RemoteException {
-        return requests
-                .list(
-                        "Listing the machine types",
-                        () -> config.machineTypes().list(project, zone).iterateAll())
-                .stream()
-                .map(MachineType::getName)
-                .toList();
+        return names(
+                "Listing the machine types",
+                () -> config.machineTypes().list(project, zone).iterateAll(),
+                MachineType::getName);
     }
 
     Optional<Image> findImage(String owner, String name) throws RemoteException {
@@ -54,13 +49,10 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
     }
 
     List<String> listNetworks(String owner) throws RemoteException {
-        return requests
-                .list(
-                        "Listing the networks of project " + owner,
-                        () -> config.networks().list(owner).iterateAll())
-                .stream()
-                .map(Network::getName)
-                .toList();
+        return names(
+                "Listing the networks of project " + owner,
+                () -> config.networks().list(owner).iterateAll(),
+                Network::getName);
     }
 
     List<Router> listRouters(String owner, String region) throws RemoteException {
@@ -88,5 +80,10 @@ record ComputeCatalog(String project, GoogleApiConfig config, ComputeRequests re
                 .orElseThrow(() -> new UserError("external_address: " + region + " has no reserved address named \""
                         + nameOrAddress + "\". To list the addresses, run `gcloud compute addresses list --project "
                         + project + "`."));
+    }
+
+    private <T> List<String> names(String description, Supplier<Iterable<T>> request, Function<T, String> name)
+            throws RemoteException {
+        return requests.list(description, request).stream().map(name).toList();
     }
 }

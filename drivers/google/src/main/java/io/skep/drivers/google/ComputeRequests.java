@@ -22,34 +22,18 @@ import java.util.function.Supplier;
  * Sends requests to Compute Engine, retries transient failures and waits for the resulting operations. A request whose
  * response is lost is resent with the same request ID, so Google does not execute it twice.
  */
-final class ComputeRequests {
+record ComputeRequests(
+        String project,
+        ZoneOperationsClient zoneOperations,
+        GlobalOperationsClient globalOperations,
+        Pace clock,
+        ComputeRateLimit rateLimit,
+        Consumer<String> progress) {
 
     private static final RetryPolicy RETRIES =
             RetryPolicy.ofAttempts(7, Duration.ofMillis(500)).exponential();
     private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-
-    private final String project;
-    private final ZoneOperationsClient zoneOperations;
-    private final GlobalOperationsClient globalOperations;
-    private final Pace clock;
-    private final ComputeRateLimit rateLimit;
-    private final Consumer<String> progress;
-
-    ComputeRequests(
-            String project,
-            ZoneOperationsClient zoneOperations,
-            GlobalOperationsClient globalOperations,
-            Pace clock,
-            ComputeRateLimit rateLimit,
-            Consumer<String> progress) {
-        this.project = project;
-        this.zoneOperations = zoneOperations;
-        this.globalOperations = globalOperations;
-        this.clock = clock;
-        this.rateLimit = rateLimit;
-        this.progress = progress;
-    }
 
     /** Returns a copy that shares the rate limit and reports its waits to {@code listener}. */
     ComputeRequests reportingTo(Consumer<String> listener) {

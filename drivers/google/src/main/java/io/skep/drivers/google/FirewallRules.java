@@ -3,12 +3,15 @@ package io.skep.drivers.google;
 import com.google.cloud.compute.v1.Allowed;
 import com.google.cloud.compute.v1.Denied;
 import com.google.cloud.compute.v1.Firewall;
+import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudAccess.Opening;
+import io.skep.drivers.support.CloudPorts;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Builds the firewall rules that a host needs. A rule applies to the instances that have its name as a network tag. The
@@ -38,14 +41,19 @@ final class FirewallRules {
         if (!settings.managesFirewall()) {
             return List.of();
         }
-        FirewallRules builder = new FirewallRules(owner, settings.network());
-        if (Values.boolOf(settings.values(), "default_deny").orElse(true)) {
+        FirewallRules builder = new FirewallRules(owner, settings.networkPath());
+        if (settings.defaultDeny()) {
             builder.denyByDefault();
         }
-        builder.allowBetweenMembers();
-        builder.allowFrom("ssh", settings.texts("ssh_from"), List.of("22"));
-        builder.allowFrom("engine", settings.texts("engine_from"), List.of("2376"));
-        builder.allowFrom("open", List.of(ANY_SOURCE), settings.texts("open_ports"));
+        String members = builder.allowBetweenMembers();
+        // The members' rule must be the same for all hosts, so it cannot hold another SSH port.
+        builder.allowFrom(
+                "ssh",
+                settings.sshFrom(),
+                settings.port() == 22 ? List.of() : List.of(members),
+                List.of(Integer.toString(settings.port())));
+        builder.allowFrom("engine", settings.engineFrom(), List.of(), List.of("2376"));
+        builder.allowFrom("open", List.of(ANY_SOURCE), List.of(), settings.openPorts());
         return List.copyOf(builder.rules);
     }
 
@@ -65,32 +73,48 @@ final class FirewallRules {
 
     /**
      * Allows swarm traffic between the hosts of the topology. Also allows SSH, for hosts behind a jump host, and ICMP,
-     * for path MTU discovery.
+     * for path MTU discovery. Returns the tag of the members.
      */
-    private void allowBetweenMembers() {
+    private String allowBetweenMembers() {
         Firewall.Builder rule = Firewall.newBuilder()
-                .addAllowed(allowed("tcp", List.of("22", "2377", "7946")))
-                .addAllowed(allowed("udp", List.of("4789", "7946")))
+                .addAllowed(allowed(
+                        "tcp", Stream.concat(Stream.of("22"), swarmPorts("tcp")).toList()))
+                .addAllowed(allowed("udp", swarmPorts("udp").toList()))
                 .addAllowed(allowed("esp", List.of()))
                 .addAllowed(allowed("icmp", List.of()));
-        add("members", rule.addSourceTags(ruleName("members", rule)));
+        String name = ruleName("members", rule);
+        addNamed(name, rule.addSourceTags(name));
+        return name;
     }
 
-    private void allowFrom(String purpose, List<String> sourceRanges, List<String> ports) {
-        if (sourceRanges.isEmpty() || ports.isEmpty()) {
+    private static Stream<String> swarmPorts(String protocol) {
+        return CloudAccess.SWARM.stream()
+                .map(Opening::ports)
+                .filter(ports -> ports.protocol().equals(protocol))
+                .map(CloudPorts::spelling)
+                .sorted();
+    }
+
+    private void allowFrom(String purpose, List<String> sourceRanges, List<String> sourceTags, List<String> ports) {
+        if ((sourceRanges.isEmpty() && sourceTags.isEmpty()) || ports.isEmpty()) {
             return;
         }
         Firewall.Builder rule = Firewall.newBuilder()
+                .addAllSourceTags(sourceTags)
                 .addAllSourceRanges(sourceRanges.stream().sorted().toList());
         ports.stream()
-                .map(FirewallPorts::parse)
-                .sorted(Comparator.comparing(FirewallPorts::protocol).thenComparing(FirewallPorts::range))
-                .forEach(port -> rule.addAllowed(allowed(port.protocol(), List.of(port.range()))));
+                .map(text ->
+                        CloudPorts.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid port: " + text)))
+                .sorted(Comparator.comparing(CloudPorts::protocol).thenComparing(CloudPorts::spelling))
+                .forEach(port -> rule.addAllowed(allowed(port.protocol(), List.of(port.spelling()))));
         add(purpose, rule);
     }
 
     private void add(String purpose, Firewall.Builder rule) {
-        String name = rule.getSourceTagsCount() > 0 ? rule.getSourceTags(0) : ruleName(purpose, rule);
+        addNamed(ruleName(purpose, rule), rule);
+    }
+
+    private void addNamed(String name, Firewall.Builder rule) {
         rules.add(rule.setName(name)
                 .addTargetTags(name)
                 .setNetwork(network)

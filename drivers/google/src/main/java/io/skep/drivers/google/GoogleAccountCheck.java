@@ -2,10 +2,13 @@ package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.Image;
 import com.google.cloud.compute.v1.MachineType;
+import com.google.cloud.compute.v1.Route;
+import com.google.cloud.compute.v1.RouterNat;
 import io.skep.drivers.CloudAccount;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.NameSuggester;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,21 +42,19 @@ final class GoogleAccountCheck {
 
     CloudAccount run(String topology) throws RemoteException {
         checkProject(topology);
-        List<String> zones = settings.text("zone").map(List::of).orElse(settings.texts("zones"));
+        List<String> zones = settings.zone().map(List::of).orElse(settings.zones());
         checkZones(zones);
         Optional<Image> image = checkImage();
         image.ifPresent(this::checkDiskSize);
         for (String zone : zones) {
             checkMachineType(zone).ifPresent(type -> image.ifPresent(found -> checkArchitecture(type, found)));
-            Optional<String> address = settings.text("external_address");
+            Optional<String> address = settings.externalAddress();
             if (address.isPresent()) {
                 tryRead("external_address", () -> catalog.resolveAddress(zone, address.get()));
             }
         }
-        if (checkNetwork() && settings.isEnabled("private_only")) {
-            tryRead(
-                            "whether a private_only host can reach the internet",
-                            () -> new OutboundRoute(catalog, settings).warnings(zones))
+        if (checkNetwork() && settings.privateOnly()) {
+            tryRead("whether a private_only host can reach the internet", () -> outboundWarnings(zones))
                     .ifPresent(warnings::addAll);
         }
         return new CloudAccount("Google Cloud project " + api.project(), List.copyOf(warnings));
@@ -75,7 +76,7 @@ final class GoogleAccountCheck {
         Optional<List<String>> existing = tryRead("the zone", catalog::listZones);
         for (String zone : zones) {
             if (existing.isPresent() && !existing.get().contains(zone)) {
-                throw new UserError((settings.text("zone").isPresent() ? "zone" : "zones") + ": \"" + zone
+                throw new UserError((settings.zone().isPresent() ? "zone" : "zones") + ": \"" + zone
                         + "\" does not exist." + advice(zone, existing.get(), "zones list --project " + api.project()));
             }
         }
@@ -83,7 +84,8 @@ final class GoogleAccountCheck {
 
     private Optional<MachineType> checkMachineType(String zone) throws RemoteException {
         // Custom machine types are not in the catalog.
-        Optional<String> name = settings.text("machine_type").filter(type -> !type.contains("custom-"));
+        Optional<String> name =
+                Optional.of(settings.machineType()).filter(type -> !type.isEmpty() && !type.contains("custom-"));
         if (name.isEmpty()) {
             return Optional.empty();
         }
@@ -101,9 +103,9 @@ final class GoogleAccountCheck {
     }
 
     private Optional<Image> checkImage() throws RemoteException {
-        Matcher path = IMAGE_PATH.matcher(settings.image());
+        Matcher path = IMAGE_PATH.matcher(settings.imagePath());
         if (!path.matches()) {
-            warnings.add("skep cannot check image \"" + settings.image()
+            warnings.add("skep cannot check image \"" + settings.imagePath()
                     + "\", which does not have the form projects/PROJECT/global/images/NAME.");
             return Optional.empty();
         }
@@ -117,12 +119,12 @@ final class GoogleAccountCheck {
                     .filter(candidate -> !isFamily || !candidate.hasDeprecated())
                     .map(isFamily ? Image::getFamily : Image::getName)
                     .toList();
-            boolean isOwnerCertain = settings.text("image_project").isPresent()
-                    || settings.text("image").orElse("").contains("/")
+            boolean isOwnerCertain = settings.imageProject().isPresent()
+                    || settings.image().orElse("").contains("/")
                     || (namesImage() && name.startsWith("debian"));
             report(
                     isOwnerCertain && namesImage(),
-                    (settings.text("image").isPresent() ? "image" : "image_family") + ": \"" + name
+                    (settings.image().isPresent() ? "image" : "image_family") + ": \"" + name
                             + "\" does not exist in project " + owner + "."
                             + advice(name, existing, "images list --no-standard-images --project " + owner)
                             + (isOwnerCertain ? "" : " If it belongs to another project, set image_project."));
@@ -131,7 +133,8 @@ final class GoogleAccountCheck {
     }
 
     private void checkDiskSize(Image image) {
-        settings.gigabytes("disk")
+        settings.disk()
+                .map(GoogleSettings::gigabytes)
                 .filter(size -> size < image.getDiskSizeGb())
                 .ifPresent(size -> report(
                         namesImage(),
@@ -163,15 +166,14 @@ final class GoogleAccountCheck {
             return true;
         }
         report(
-                settings.text("network").isPresent(),
+                settings.network().isPresent(),
                 "network: \"" + name + "\" does not exist in project " + owner + "."
                         + advice(name, existing.get(), "networks list --project " + owner));
         return false;
     }
 
     private boolean namesImage() {
-        return settings.text("image").isPresent()
-                || settings.text("image_family").isPresent();
+        return settings.image().isPresent() || settings.imageFamily().isPresent();
     }
 
     private void report(boolean isCertain, String problem) {
@@ -197,5 +199,64 @@ final class GoogleAccountCheck {
     private static String advice(String value, List<String> existing, String listCommand) {
         return NameSuggester.hint(value, existing).map(hint -> " " + hint).orElse("")
                 + " To list the choices, run `gcloud compute " + listCommand + "`.";
+    }
+
+    /** Returns a warning for each region of the zones in which an instance without an external address has no route out. */
+    private List<String> outboundWarnings(List<String> zones) throws RemoteException {
+        String project = settings.networkProject().orElse(catalog.project());
+        String network = settings.networkName();
+        List<Route> routes = catalog.listRoutes(project).stream()
+                .filter(this::isDefaultRoute)
+                .toList();
+        // Such a route leads to a NAT instance, a VPN or another network, beyond which skep cannot see.
+        if (routes.stream().anyMatch(route -> route.getNextHopGateway().isEmpty())) {
+            return List.of();
+        }
+        String consequence = ", so a private_only host may be unable to download packages and images. ";
+        if (routes.isEmpty()) {
+            return List.of(
+                    "Network " + network + " has no default route" + consequence
+                            + "To add one, run `gcloud compute routes create " + network + "-internet --project "
+                            + project + " --network " + network
+                            + " --destination-range 0.0.0.0/0 --next-hop-gateway default-internet-gateway`. The host also needs Cloud NAT.");
+        }
+        List<String> missing = new ArrayList<>();
+        for (String region :
+                zones.stream().map(GoogleSettings::region).distinct().toList()) {
+            boolean hasNat = catalog.listRouters(project, region).stream()
+                    .filter(router -> isHostNetwork(router.getNetwork()))
+                    .flatMap(router -> router.getNatsList().stream())
+                    .anyMatch(this::servesHost);
+            if (!hasNat) {
+                String location = " --project " + project + " --region " + region;
+                missing.add(
+                        "Network " + network + " has no Cloud NAT for the host's subnetwork in " + region + consequence
+                                + "Remove private_only, or run `gcloud compute routers create nat --network " + network
+                                + location
+                                + "` and `gcloud compute routers nats create nat --router nat" + location
+                                + " --auto-allocate-nat-external-ips --nat-all-subnet-ip-ranges`.");
+            }
+        }
+        return missing;
+    }
+
+    private boolean isDefaultRoute(Route route) {
+        return isHostNetwork(route.getNetwork())
+                && route.getDestRange().equals("0.0.0.0/0")
+                && (route.getTagsCount() == 0 || route.getTagsList().stream().anyMatch(settings.tags()::contains));
+    }
+
+    private boolean isHostNetwork(String url) {
+        return ComputeApi.lastSegment(url).equals(settings.networkName());
+    }
+
+    private boolean servesHost(RouterNat nat) {
+        // The subnetworks of an auto mode network are named after the network.
+        String subnetwork = ComputeApi.lastSegment(settings.subnetwork().orElse(settings.networkName()));
+        return !nat.getType().equals("PRIVATE")
+                && (nat.getSourceSubnetworkIpRangesToNat().startsWith("ALL_SUBNETWORKS")
+                        || nat.getSubnetworksList().stream()
+                                .anyMatch(listed ->
+                                        ComputeApi.lastSegment(listed.getName()).equals(subnetwork)));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.drivers.google;
 
+import com.google.api.core.ApiFunction;
 import com.google.api.gax.core.CredentialsProvider;
 import com.google.api.gax.httpjson.InstantiatingHttpJsonChannelProvider;
 import com.google.api.gax.rpc.ClientSettings;
@@ -47,119 +48,83 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
     // The client's default threads would keep the JVM from exiting.
     private static final ExecutorService EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
 
-    SdkComputeApi open(String project) {
+    private static final ApiFunction<UnaryCallSettings.Builder<?, ?>, Void> NO_RETRIES =
+            GoogleApiConfig::disableRetries;
+
+    ComputeApi open(String project) {
         ComputeRequests requests = new ComputeRequests(
                 project, zoneOperations(), globalOperations(), clock, new ComputeRateLimit(clock), _ -> {});
-        return new SdkComputeApi(project, instances(), firewalls(), requests, this);
+        return new ComputeApi(project, instances(), firewalls(), requests, this);
     }
 
     private InstancesClient instances() {
-        return create(() -> InstancesClient.create(
-                configure(InstancesSettings.newBuilder(), InstancesSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(InstancesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), InstancesClient::create);
     }
 
     private FirewallsClient firewalls() {
-        return create(() -> FirewallsClient.create(
-                configure(FirewallsSettings.newBuilder(), FirewallsSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(FirewallsSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), FirewallsClient::create);
     }
 
     private ZoneOperationsClient zoneOperations() {
-        return create(() -> ZoneOperationsClient.create(configure(
-                        ZoneOperationsSettings.newBuilder(),
-                        ZoneOperationsSettings.defaultHttpJsonTransportProviderBuilder())
-                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                .build()));
+        return client(
+                ZoneOperationsSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), ZoneOperationsClient::create);
     }
 
     private GlobalOperationsClient globalOperations() {
-        return create(() -> GlobalOperationsClient.create(configure(
-                        GlobalOperationsSettings.newBuilder(),
-                        GlobalOperationsSettings.defaultHttpJsonTransportProviderBuilder())
-                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                .build()));
+        return client(
+                GlobalOperationsSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES),
+                GlobalOperationsClient::create);
     }
 
     DisksClient disks() {
-        return create(() -> DisksClient.create(
-                configure(DisksSettings.newBuilder(), DisksSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(DisksSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), DisksClient::create);
     }
 
     AddressesClient addresses() {
-        return create(() -> AddressesClient.create(
-                configure(AddressesSettings.newBuilder(), AddressesSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(AddressesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), AddressesClient::create);
     }
 
     ZonesClient zones() {
-        return create(() -> ZonesClient.create(
-                configure(ZonesSettings.newBuilder(), ZonesSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(ZonesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), ZonesClient::create);
     }
 
     MachineTypesClient machineTypes() {
-        return create(() -> MachineTypesClient.create(configure(
-                        MachineTypesSettings.newBuilder(),
-                        MachineTypesSettings.defaultHttpJsonTransportProviderBuilder())
-                .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                .build()));
+        return client(MachineTypesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), MachineTypesClient::create);
     }
 
     ImagesClient images() {
-        return create(() -> ImagesClient.create(
-                configure(ImagesSettings.newBuilder(), ImagesSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(ImagesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), ImagesClient::create);
     }
 
     NetworksClient networks() {
-        return create(() -> NetworksClient.create(
-                configure(NetworksSettings.newBuilder(), NetworksSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(NetworksSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), NetworksClient::create);
     }
 
     RoutersClient routers() {
-        return create(() -> RoutersClient.create(
-                configure(RoutersSettings.newBuilder(), RoutersSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(RoutersSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), RoutersClient::create);
     }
 
     RoutesClient routes() {
-        return create(() -> RoutesClient.create(
-                configure(RoutesSettings.newBuilder(), RoutesSettings.defaultHttpJsonTransportProviderBuilder())
-                        .applyToAllUnaryMethods(GoogleApiConfig::disableRetries)
-                        .build()));
+        return client(RoutesSettings.newBuilder().applyToAllUnaryMethods(NO_RETRIES), RoutesClient::create);
     }
 
-    private interface ClientConstructor<T> {
-        T create() throws IOException;
+    private interface ClientConstructor<S, C> {
+        C create(S settings) throws IOException;
     }
 
-    private static <T> T create(ClientConstructor<T> constructor) {
-        try {
-            return constructor.create();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot initialize a Compute Engine client", e);
-        }
-    }
-
-    private <B extends ClientSettings.Builder<?, B>> B configure(
-            B settings, InstantiatingHttpJsonChannelProvider.Builder transport) {
+    private <S extends ClientSettings<S>, B extends ClientSettings.Builder<S, B>, C> C client(
+            B settings, ClientConstructor<S, C> constructor) {
         endpoint.ifPresent(settings::setEndpoint);
-        return settings.setCredentialsProvider(credentials)
-                .setTransportChannelProvider(transport
+        settings.setCredentialsProvider(credentials)
+                .setTransportChannelProvider(InstantiatingHttpJsonChannelProvider.newBuilder()
                         .setExecutor(EXECUTOR)
                         .setInterceptorProvider(() -> List.of(GoogleCallLog.forEndpoint(endpoint)))
                         .build());
+        try {
+            return constructor.create(settings.build());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot initialize a Compute Engine client", e);
+        }
     }
 
     @SuppressWarnings("NullAway") // The SDK expects a function that returns Void.

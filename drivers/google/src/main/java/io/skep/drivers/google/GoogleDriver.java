@@ -63,7 +63,7 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
 
     @Override
     public Schema settings() {
-        return GoogleSchema.SCHEMA;
+        return GoogleSettings.SCHEMA;
     }
 
     @Override
@@ -75,14 +75,14 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
                 .with("disk_type", Values.text("pd-balanced"))
                 .with("data_disk_type", Values.text("pd-balanced"))
                 .with("user", Values.text("skep"));
-        return Values.textOf(settings, "image").isPresent()
+        return GoogleSettings.of(settings).image().isPresent()
                 ? defaults
                 : defaults.with("image_family", Values.text("debian-13"));
     }
 
     @Override
     public List<String> problems(Entries settings) {
-        return GoogleSettingsValidator.validate(settings);
+        return GoogleSettings.Validator.validate(settings);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
      */
     @Override
     public Entries completed(Entries settings, Beside beside) {
-        return settings.get("project") instanceof Value.Nothing
+        return GoogleSettings.of(settings).givenProject().equals(Value.NOTHING)
                 ? settings.with("project", Values.text(new DefaultProject(beside.environment()).require()))
                 : settings;
     }

@@ -4,11 +4,13 @@ import com.google.api.client.http.HttpResponseException;
 import com.google.api.gax.rpc.ApiException;
 import com.google.auth.Retryable;
 import com.google.cloud.compute.v1.Errors;
+import com.google.cloud.compute.v1.Instance;
 import com.google.cloud.compute.v1.Operation;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.skep.drivers.support.ShortageException;
 import io.skep.plans.remote.RemoteException;
 import java.util.Set;
 
@@ -96,7 +98,7 @@ final class GoogleErrors {
             String description, String project, ErrorResponse errorResponse, boolean retryable) {
         String message = description + " failed: " + errorResponse.message() + advice(project, errorResponse);
         return QUOTA_REASONS.contains(errorResponse.reason()) || ZONE_EXHAUSTED_REASONS.contains(errorResponse.reason())
-                ? new GoogleCapacityException(errorResponse.reason(), errorResponse.message(), message)
+                ? new ShortageException(errorResponse.reason(), errorResponse.message(), message)
                 : new RemoteException(message, retryable);
     }
 
@@ -150,5 +152,20 @@ final class GoogleErrors {
         return object.has(key) && object.get(key).isJsonPrimitive()
                 ? object.get(key).getAsString()
                 : fallback;
+    }
+
+    /** Places a shortage. A quota applies to the zone's region, whereas capacity is specific to the zone. */
+    static RemoteException shortage(ShortageException error, String project, String zone, Instance instance) {
+        String machineType = ComputeApi.lastSegment(instance.getMachineType());
+        return QUOTA_REASONS.contains(error.code())
+                ? error.of(
+                        machineType,
+                        zone.replaceFirst("-[a-z]+$", ""),
+                        "Request an increase on the \"Quotas\" page of project " + project
+                                + ", use zones in another region, or destroy resources that you no longer need.")
+                : error.of(
+                        machineType,
+                        zone,
+                        "Choose other zones or another machine_type, or run `skep apply` again later.");
     }
 }

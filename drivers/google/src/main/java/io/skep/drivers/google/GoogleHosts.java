@@ -10,6 +10,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.google.SdkComputeApiFactory.InvalidCredentialsException;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
@@ -44,8 +45,8 @@ final class GoogleHosts {
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException {
-        GoogleSettings settings = new GoogleSettings(site.settings());
-        if (settings.isUnknown("project")) {
+        GoogleSettings settings = GoogleSettings.of(site.settings());
+        if (settings.isProjectUnknown()) {
             return Optional.empty(); // The project is not known yet, so the host cannot exist.
         }
         TopologyInstances instances = topologyInstances(site);
@@ -59,8 +60,8 @@ final class GoogleHosts {
     }
 
     Optional<String> describeLeftovers(Site site) throws RemoteException {
-        GoogleSettings settings = new GoogleSettings(site.settings());
-        if (settings.isUnknown("project") || !settings.managesFirewall()) {
+        GoogleSettings settings = GoogleSettings.of(site.settings());
+        if (settings.isProjectUnknown() || !settings.managesFirewall()) {
             return Optional.empty();
         }
         int unusedRuleCount = topologyInstances(site).listUnusedRules().size();
@@ -114,7 +115,7 @@ final class GoogleHosts {
         }
         lifecycle.updateMetadata(instance.require());
         // The rules exist now, even if a list does not show them yet.
-        List<Firewall> rules = FirewallRules.of(tag.owner(), new GoogleSettings(site.settings()));
+        List<Firewall> rules = FirewallRules.of(tag.owner(), GoogleSettings.of(site.settings()));
         return ObservedInstance.of(site, tag, instance.require(), rules).toFound();
     }
 
@@ -127,11 +128,11 @@ final class GoogleHosts {
     }
 
     CloudAccount checkAccount(Site site) throws RemoteException {
-        GoogleSettings settings = new GoogleSettings(site.settings());
+        GoogleSettings settings = GoogleSettings.known(site.settings());
         try {
             // The default project is filled in when the topology is loaded, so an absent one is unknown or sensitive.
-            if (settings.text("project").isEmpty()) {
-                apiFactory.credentials(settings.text("endpoint"));
+            if (settings.project().isEmpty()) {
+                apiFactory.credentials(settings.endpoint());
                 return new CloudAccount("a Google Cloud project whose ID is sensitive or not known yet", List.of());
             }
             return new GoogleAccountCheck(topologyInstances(site).api(), settings)
@@ -142,8 +143,8 @@ final class GoogleHosts {
     }
 
     NamedInstance externalInstance(Site site, String name) throws RemoteException {
-        String zone = new GoogleSettings(site.settings())
-                .text("zone")
+        String zone = GoogleSettings.of(site.settings())
+                .zone()
                 .orElseThrow(() -> new UserError("Cannot look up instance " + name + " without its zone. Set zone."));
         return new NamedInstance(topologyInstances(site).api(), zone, name, clock);
     }
@@ -151,7 +152,7 @@ final class GoogleHosts {
     private static Optional<Instance> findOwnInstance(TopologyInstances instances, Site site, HostTag tag)
             throws RemoteException {
         return instances
-                .findInstance(tag, new GoogleSettings(site.settings()).zone(tag.name()))
+                .findInstance(tag, GoogleSettings.of(site.settings()).zone(tag.name()))
                 .filter(instance -> TopologyInstances.belongsTo(instance, tag));
     }
 
@@ -161,7 +162,7 @@ final class GoogleHosts {
         if (instance.isPresent()) {
             instances.api().deleteInstance(instance.get());
         }
-        cleanUp(instances, site, new GoogleSettings(site.settings()).managesFirewall());
+        cleanUp(instances, site, GoogleSettings.of(site.settings()).managesFirewall());
     }
 
     /**
@@ -191,9 +192,8 @@ final class GoogleHosts {
     }
 
     private TopologyInstances topologyInstances(Site site) throws RemoteException {
-        GoogleSettings settings = new GoogleSettings(site.settings());
-        String project = settings.text("project").orElseGet(() -> new DefaultProject(environment).require());
-        return new TopologyInstances(
-                apiFactory.forProject(project, settings.text("endpoint"), site::say), site.owner());
+        GoogleSettings settings = GoogleSettings.of(site.settings());
+        String project = settings.project().orElseGet(() -> new DefaultProject(environment).require());
+        return new TopologyInstances(apiFactory.forProject(project, settings.endpoint(), site::say), site.owner());
     }
 }

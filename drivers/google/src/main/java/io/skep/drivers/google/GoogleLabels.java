@@ -36,11 +36,11 @@ final class GoogleLabels {
     }
 
     static Map<String, String> metadata(HostTag tag) {
-        return Map.of(
-                TOPOLOGY, tag.owner().topology(),
-                LINEAGE, tag.owner().lineage(),
-                ADDRESS, tag.address().toString(),
-                NAME, tag.name());
+        return Map.ofEntries(
+                Map.entry(TOPOLOGY, tag.owner().topology()),
+                Map.entry(LINEAGE, tag.owner().lineage()),
+                Map.entry(ADDRESS, tag.address().toString()),
+                Map.entry(NAME, tag.name()));
     }
 
     /** Returns the list filter that matches the instances of a topology, regardless of lineage. */
@@ -79,14 +79,5 @@ final class GoogleLabels {
             entries.put(item.getKey(), item.getValue());
         }
         return entries;
-    }
-
-    /** Describes the apparent owner of an instance, for use in error messages. */
-    static String describeOwner(Instance instance) {
-        return readTag(instance)
-                .map(tag -> "it belongs to " + tag.address() + " of topology \""
-                        + tag.owner().topology() + "\" with lineage "
-                        + tag.owner().lineage())
-                .orElse("skep did not create it");
     }
 }

@@ -1,10 +1,8 @@
 package io.skep.drivers.google;
 
 import io.skep.drivers.HostTag;
+import io.skep.plans.text.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 
 /**
@@ -51,11 +49,6 @@ final class GoogleNames {
 
     /** Returns the first ten hexadecimal digits of the text's SHA-256 hash. */
     static String digest(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash).substring(0, DIGEST_LENGTH);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return Digests.hex("SHA-256", text.getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_LENGTH);
     }
 }

@@ -1,7 +1,13 @@
 package io.skep.drivers.google;
 
+import com.google.cloud.compute.v1.AccessConfig;
+import com.google.cloud.compute.v1.AttachedDisk;
+import com.google.cloud.compute.v1.AttachedDiskInitializeParams;
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
+import com.google.cloud.compute.v1.NetworkInterface;
+import com.google.cloud.compute.v1.Scheduling;
+import com.google.cloud.compute.v1.ServiceAccount;
 import com.google.cloud.compute.v1.Tags;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
@@ -13,7 +19,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +50,7 @@ final class InstanceLifecycle {
         this.site = site;
         this.tag = tag;
         this.clock = clock;
-        this.settings = new GoogleSettings(site.settings());
+        this.settings = GoogleSettings.of(site.settings());
         this.ruleNames = FirewallRules.of(tag.owner(), settings).stream()
                 .map(Firewall::getName)
                 .toList();
@@ -78,9 +83,9 @@ final class InstanceLifecycle {
      * Returns whether the host's settings have changed, so that one of its previous firewall rules may now be unused.
      */
     boolean mayLeaveUnusedRules(Instance instance) {
-        Entries previous = previousSettings(instance);
-        return new GoogleSettings(previous).managesFirewall()
-                && !SettingsJson.encode(previous).equals(SettingsJson.encode(settings.values()));
+        Entries previous = InstanceMetadata.of(instance).settings();
+        return GoogleSettings.of(previous).managesFirewall()
+                && !InstanceMetadata.encode(previous).equals(InstanceMetadata.encode(site.settings()));
     }
 
     /**
@@ -103,14 +108,13 @@ final class InstanceLifecycle {
     private NamedInstance insertInstance(String zone) throws RemoteException, InterruptedException {
         ComputeApi api = instances.api();
         site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
-        Optional<String> address = settings.text("external_address");
+        Optional<String> address = settings.externalAddress();
         if (address.isPresent()) {
             address = Optional.of(api.catalog().resolveAddress(zone, address.get()));
         }
         SshKey hostKey = SshKey.make(tag.name());
         InstanceMetadata metadata = permanentMetadata(hostKey.publicLine())
-                .withStartupScript(StartupScript.render(
-                        settings.user(), hostKey, settings.text("user_data").orElse("")));
+                .withStartupScript(StartupScript.render(settings.user(), hostKey, settings.userData()));
         api.insertInstance(
                 zone, new InstanceRequest(tag, settings, zone, address).build(metadata, desiredTags(Set.of())));
         return new NamedInstance(api, zone, GoogleNames.instanceName(tag), clock);
@@ -152,7 +156,8 @@ final class InstanceLifecycle {
     private void updateTags(Instance instance) throws RemoteException {
         Set<String> current = new TreeSet<>(instance.getTags().getItemsList());
         Set<String> unmanagedTags = new TreeSet<>(current);
-        unmanagedTags.removeAll(Values.textsOf(previousSettings(instance), "tags"));
+        unmanagedTags.removeAll(
+                GoogleSettings.of(InstanceMetadata.of(instance).settings()).tags());
         unmanagedTags.removeIf(networkTag -> networkTag.startsWith(GoogleLabels.PREFIX));
         List<String> desired = desiredTags(unmanagedTags);
         if (current.equals(Set.copyOf(desired))) {
@@ -171,27 +176,129 @@ final class InstanceLifecycle {
     private void updateLabels(Instance instance) throws RemoteException {
         Map<String, String> desired = new TreeMap<>(instance.getLabelsMap());
         desired.keySet()
-                .removeAll(
-                        Values.textMapOf(previousSettings(instance), "labels").keySet());
+                .removeAll(GoogleSettings.of(InstanceMetadata.of(instance).settings())
+                        .labels()
+                        .keySet());
         desired.putAll(InstanceRequest.labels(tag, settings));
         if (!desired.equals(instance.getLabelsMap())) {
             instances.api().setLabels(instance, desired);
         }
     }
 
-    private static Entries previousSettings(Instance instance) {
-        return SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
-    }
-
     private InstanceMetadata permanentMetadata(String hostKeyLine) {
         return InstanceMetadata.permanent(
-                tag, settings, hostKeyLine, new LoginKey(site, GoogleHosts.DRIVER_NAME).ensure());
+                tag, site.settings(), hostKeyLine, new LoginKey(site, GoogleHosts.DRIVER_NAME).ensure());
     }
 
     private List<String> desiredTags(Set<String> unmanagedTags) {
         Set<String> networkTags = new TreeSet<>(unmanagedTags);
-        networkTags.addAll(settings.texts("tags"));
+        networkTags.addAll(settings.tags());
         networkTags.addAll(ruleNames);
         return List.copyOf(networkTags);
+    }
+
+    /**
+     * Builds the instance resource that is sent to Compute Engine to create a host. The disks are deleted together with the
+     * instance.
+     */
+    private record InstanceRequest(
+            HostTag tag, GoogleSettings settings, String zone, Optional<String> externalAddress) {
+
+        private static final String SCOPE_PREFIX = "https://www.googleapis.com/auth/";
+
+        Instance build(InstanceMetadata metadata, List<String> networkTags) {
+            Instance.Builder instance = Instance.newBuilder()
+                    .setName(GoogleNames.instanceName(tag))
+                    .setDescription("Host " + tag.name() + " of skep's topology "
+                            + tag.owner().topology())
+                    .setMachineType("zones/" + zone + "/machineTypes/" + settings.machineType())
+                    .putAllLabels(labels(tag, settings))
+                    .setMetadata(metadata.toApiMetadata(""))
+                    .setTags(Tags.newBuilder().addAllItems(networkTags))
+                    .addNetworkInterfaces(networkInterface())
+                    .addDisks(bootDisk())
+                    .setScheduling(scheduling());
+            hostname().ifPresent(instance::setHostname);
+            settings.dataDisk().map(GoogleSettings::gigabytes).ifPresent(sizeGb -> instance.addDisks(dataDisk(sizeGb)));
+            if (settings.serviceAccount().isPresent() || !settings.scopes().isEmpty()) {
+                instance.addServiceAccounts(serviceAccount());
+            }
+            return instance.build();
+        }
+
+        static Map<String, String> labels(HostTag tag, GoogleSettings settings) {
+            TreeMap<String, String> labels = new TreeMap<>(settings.labels());
+            labels.putAll(GoogleLabels.labels(tag));
+            return labels;
+        }
+
+        /**
+         * Returns the custom hostname, or empty if the host's name is not a valid DNS label. Google's guest agent uses the
+         * part before the first dot, so the operating system gets the host's name instead of the instance's.
+         */
+        private Optional<String> hostname() {
+            return tag.name().matches("[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?")
+                    ? Optional.of(
+                            tag.name() + "." + GoogleNames.name(tag.owner().topology()) + ".internal")
+                    : Optional.empty();
+        }
+
+        private NetworkInterface networkInterface() {
+            NetworkInterface.Builder network = NetworkInterface.newBuilder().setNetwork(settings.networkPath());
+            settings.subnetwork(zone).ifPresent(network::setSubnetwork);
+            if (!settings.privateOnly()) {
+                AccessConfig.Builder accessConfig =
+                        AccessConfig.newBuilder().setName("External NAT").setType("ONE_TO_ONE_NAT");
+                externalAddress.ifPresent(accessConfig::setNatIP);
+                network.addAccessConfigs(accessConfig);
+            }
+            return network.build();
+        }
+
+        private AttachedDisk bootDisk() {
+            AttachedDiskInitializeParams.Builder params =
+                    diskParams(settings.diskType()).setSourceImage(settings.imagePath());
+            settings.disk().map(GoogleSettings::gigabytes).ifPresent(params::setDiskSizeGb);
+            return AttachedDisk.newBuilder()
+                    .setBoot(true)
+                    .setAutoDelete(true)
+                    .setInitializeParams(params)
+                    .build();
+        }
+
+        private AttachedDisk dataDisk(long sizeGb) {
+            return AttachedDisk.newBuilder()
+                    .setAutoDelete(true)
+                    .setDeviceName("skep-data")
+                    .setInitializeParams(diskParams(settings.dataDiskType()).setDiskSizeGb(sizeGb))
+                    .build();
+        }
+
+        private AttachedDiskInitializeParams.Builder diskParams(String type) {
+            return AttachedDiskInitializeParams.newBuilder()
+                    .setDiskType("zones/" + zone + "/diskTypes/" + type)
+                    .putAllLabels(labels(tag, settings));
+        }
+
+        private Scheduling scheduling() {
+            return settings.spot()
+                    ? Scheduling.newBuilder()
+                            .setProvisioningModel("SPOT")
+                            .setInstanceTerminationAction("STOP")
+                            .setOnHostMaintenance("TERMINATE")
+                            .setAutomaticRestart(false)
+                            .build()
+                    : Scheduling.newBuilder().setAutomaticRestart(true).build();
+        }
+
+        private ServiceAccount serviceAccount() {
+            List<String> scopes = settings.scopes().isEmpty() ? List.of("cloud-platform") : settings.scopes();
+            return ServiceAccount.newBuilder()
+                    .setEmail(settings.serviceAccount().orElse("default"))
+                    .addAllScopes(scopes.stream()
+                            .map(scope -> scope.contains("://") ? scope : SCOPE_PREFIX + scope)
+                            .toList())
+                    .build();
+        }
     }
 }

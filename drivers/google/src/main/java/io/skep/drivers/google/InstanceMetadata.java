@@ -3,8 +3,15 @@ package io.skep.drivers.google;
 import com.google.cloud.compute.v1.Instance;
 import com.google.cloud.compute.v1.Items;
 import com.google.cloud.compute.v1.Metadata;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.skep.drivers.HostTag;
-import io.skep.plans.text.value.Values;
+import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,14 +40,14 @@ record InstanceMetadata(Map<String, String> entries) {
     }
 
     /** Returns the metadata that a host keeps for its whole lifetime. */
-    static InstanceMetadata permanent(
-            HostTag tag, GoogleSettings settings, String hostKeyLine, String authorizedKeyLine) {
-        TreeMap<String, String> entries = new TreeMap<>(Values.textMapOf(settings.values(), "metadata"));
+    static InstanceMetadata permanent(HostTag tag, Entries given, String hostKeyLine, String authorizedKeyLine) {
+        GoogleSettings settings = GoogleSettings.of(given);
+        TreeMap<String, String> entries = new TreeMap<>(settings.metadata());
         entries.put(USER_KEYS, String.join(",", entries.keySet()));
         entries.putAll(GoogleLabels.metadata(tag));
         entries.put(HOST_KEY, hostKeyLine);
         entries.put(USER, settings.user());
-        entries.put(SETTINGS, SettingsJson.encode(settings.values()));
+        entries.put(SETTINGS, encode(given));
         entries.put(SSH_KEYS, settings.user() + ":" + authorizedKeyLine);
         // OS Login can be enabled for a whole project, and would make Google's guest agent ignore ssh-keys.
         entries.put("enable-oslogin", "FALSE");
@@ -88,5 +95,52 @@ record InstanceMetadata(Map<String, String> entries) {
         return fingerprint.isEmpty()
                 ? metadata.build()
                 : metadata.setFingerprint(fingerprint).build();
+    }
+
+    /**
+     * Converts settings to the JSON from which a lost state can be recovered. Omits values that are or may be secret, and
+     * the jump host, whose key file differs from user to user.
+     */
+    static String encode(Entries settings) {
+        TreeMap<String, Value> storable = new TreeMap<>(settings.entries());
+        storable.remove("metadata");
+        storable.remove("user_data");
+        storable.remove("jump");
+        return toJson(new Entries(storable)).toString();
+    }
+
+    /** Returns the settings that the instance was last updated with. */
+    Entries settings() {
+        String json = get(SETTINGS);
+        return !json.isEmpty() && JsonDecoder.decode(json) instanceof Entries settings ? settings : Entries.NONE;
+    }
+
+    private static JsonElement toJson(Value value) {
+        return switch (value) {
+            case Value.Text(String text) -> new JsonPrimitive(text);
+            case Value.Numeric number -> new JsonPrimitive(number.number());
+            case Value.Bool(boolean bool) -> new JsonPrimitive(bool);
+            case Value.Items(var items) -> {
+                JsonArray array = new JsonArray();
+                items.forEach(item -> array.add(toJson(item)));
+                yield array;
+            }
+            case Value.Unique(var members) -> {
+                JsonArray array = new JsonArray();
+                members.forEach(array::add);
+                yield array;
+            }
+            case Entries(var entries) -> {
+                JsonObject object = new JsonObject();
+                entries.forEach((key, entryValue) -> {
+                    JsonElement element = toJson(entryValue);
+                    if (!element.isJsonNull()) {
+                        object.add(key, element);
+                    }
+                });
+                yield object;
+            }
+            case Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ -> JsonNull.INSTANCE;
+        };
     }
 }

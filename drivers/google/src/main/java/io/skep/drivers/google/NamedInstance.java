@@ -6,6 +6,7 @@ import com.google.cloud.compute.v1.NetworkInterface;
 import io.skep.drivers.ExternalHosts.ExternalHost;
 import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.PowerControl.Power;
+import io.skep.drivers.support.Waiting;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
@@ -18,11 +19,9 @@ record NamedInstance(ComputeApi api, String zone, String name, Pace clock) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final RetryPolicy TRANSITION = RetryPolicy.ofTimeout(TIMEOUT, Duration.ofSeconds(5));
-    private static final RetryPolicy VISIBILITY =
-            RetryPolicy.ofAttempts(6, Duration.ofSeconds(1)).exponential();
 
     static NamedInstance of(ComputeApi api, Instance instance, Pace clock) {
-        return new NamedInstance(api, SdkComputeApi.zoneName(instance), instance.getName(), clock);
+        return new NamedInstance(api, ComputeApi.zoneName(instance), instance.getName(), clock);
     }
 
     Optional<ExternalHost> describe() throws RemoteException {
@@ -57,13 +56,10 @@ record NamedInstance(ComputeApi api, String zone, String name, Pace clock) {
 
     /** Like {@link #awaitStable}, for an instance that is known to have been created but may not be visible yet. */
     Instance require() throws RemoteException, InterruptedException {
-        Backoff backoff = VISIBILITY.start(clock::now, clock::pause);
-        Optional<Instance> instance = awaitStable();
-        while (instance.isEmpty() && backoff.awaitNext()) {
-            instance = awaitStable();
-        }
-        return instance.orElseThrow(
-                () -> new RemoteException("Instance " + name + " was deleted while skep was creating it", true));
+        return new Waiting(clock::now, clock::pause)
+                .poll(Waiting.VISIBILITY, this::awaitStable)
+                .orElseThrow(() ->
+                        new RemoteException("Instance " + name + " was deleted while skep was creating it", true));
     }
 
     /** Starts the instance for {@code ON}, and otherwise stops it. The API has no way to cut the power. */

@@ -1,5 +1,7 @@
 package io.skep.drivers.google;
 
+import static io.skep.drivers.support.DriverSchemas.isSet;
+
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
 import com.google.cloud.compute.v1.NetworkInterface;
@@ -7,12 +9,8 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
-import io.skep.drivers.host.HostType;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -23,25 +21,22 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
 
     static ObservedInstance read(TopologyInstances instances, Site site, HostTag tag, Instance instance)
             throws RemoteException {
-        Entries storedSettings = storedSettings(instance);
+        Entries storedSettings = InstanceMetadata.of(instance).settings();
         // With firewall = false, the credentials may not have permission to list firewall rules.
-        List<Firewall> rules = new GoogleSettings(storedSettings).managesFirewall() ? instances.listRules() : List.of();
+        List<Firewall> rules = GoogleSettings.of(storedSettings).managesFirewall() ? instances.listRules() : List.of();
         return new ObservedInstance(site, tag, instance, storedSettings, rules);
     }
 
     static ObservedInstance of(Site site, HostTag tag, Instance instance, List<Firewall> rules) {
-        return new ObservedInstance(site, tag, instance, storedSettings(instance), rules);
-    }
-
-    private static Entries storedSettings(Instance instance) {
-        return SettingsJson.decode(InstanceMetadata.of(instance).get(InstanceMetadata.SETTINGS));
+        return new ObservedInstance(
+                site, tag, instance, InstanceMetadata.of(instance).settings(), rules);
     }
 
     Found toFound() {
         InstanceMetadata metadata = InstanceMetadata.of(instance);
         LoginKey loginKey = new LoginKey(site, GoogleHosts.DRIVER_NAME);
         Optional<Endpoint> endpoint = instance.getStatus().equals("RUNNING")
-                ? endpoint(metadata, new GoogleSettings(storedSettings.overlaidWith(site.settings())), loginKey)
+                ? endpoint(metadata, GoogleSettings.of(storedSettings.overlaidWith(site.settings())), loginKey)
                 : Optional.empty();
         boolean ready = endpoint.isPresent() && !metadata.hasStartupScript() && loginKey.exists() && hasRequiredRules();
         Optional<String> privateAddress = endpoint.map(Endpoint::address)
@@ -55,22 +50,8 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        Endpoint endpoint = new Endpoint(
-                address,
-                22,
-                metadata.get(InstanceMetadata.USER),
-                Optional.of(loginKey.file().toAbsolutePath()),
-                new HostTrust.PublicKey(metadata.get(InstanceMetadata.HOST_KEY)));
-        return Optional.of(settings.text("via")
-                .map(host -> endpoint.through(new Jump.OfTopology(toHostAddress(host))))
-                .orElse(endpoint));
-    }
-
-    /**
-     * Converts a host reference into an address. A reference omits the resource kind unless it points into a module.
-     */
-    private static String toHostAddress(String reference) {
-        return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
+        return Optional.of(settings.sshEndpoint(
+                site, address, metadata.get(InstanceMetadata.USER), loginKey, metadata.get(InstanceMetadata.HOST_KEY)));
     }
 
     private NetworkInterface primaryInterface() {
@@ -91,7 +72,7 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
      */
     private boolean hasRequiredRules() {
         List<String> existingNames = rules.stream().map(Firewall::getName).toList();
-        return FirewallRules.of(tag.owner(), new GoogleSettings(storedSettings)).stream()
+        return FirewallRules.of(tag.owner(), GoogleSettings.of(storedSettings)).stream()
                 .map(Firewall::getName)
                 .allMatch(existingNames::contains);
     }
@@ -102,7 +83,7 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
      */
     private Entries observedSettings() {
         String machineTypeUrl = instance.getMachineType();
-        return storedSettings.get("machine_type") instanceof Value.Nothing
+        return !isSet(storedSettings, "machine_type")
                 ? storedSettings
                 : storedSettings.with(
                         "machine_type", Values.text(machineTypeUrl.substring(machineTypeUrl.lastIndexOf('/') + 1)));

@@ -32,7 +32,7 @@ final class SdkComputeApiFactory {
 
     private record ClientKey(String project, Optional<String> emulator) {}
 
-    private final Map<ClientKey, SdkComputeApi> clients = new HashMap<>();
+    private final Map<ClientKey, ComputeApi> clients = new HashMap<>();
     private final Map<String, String> environment;
     private final Pace clock;
 
@@ -50,7 +50,7 @@ final class SdkComputeApiFactory {
     synchronized ComputeApi forProject(String project, Optional<String> emulator, Consumer<String> progress)
             throws RemoteException {
         ClientKey key = new ClientKey(project, emulator);
-        SdkComputeApi api = clients.get(key);
+        ComputeApi api = clients.get(key);
         if (api == null) {
             api = new GoogleApiConfig(credentials(emulator), emulator.or(this::endpointOverride), clock).open(project);
             clients.put(key, api);
@@ -112,6 +112,15 @@ final class SdkComputeApiFactory {
         }
         try (InputStream file = Files.newInputStream(new DefaultProject(environment).credentialsFile())) {
             return GoogleCredentials.fromStream(file);
+        }
+    }
+
+    /** Thrown when the configured Google credentials cannot be read. */
+    static final class InvalidCredentialsException extends RemoteException {
+        private static final long serialVersionUID = 1L;
+
+        InvalidCredentialsException(String message) {
+            super(message, false);
         }
     }
 }

@@ -4,6 +4,7 @@ import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import java.util.HashSet;
@@ -56,10 +57,11 @@ record TopologyInstances(ComputeApi api, Ownership owner) {
     /** Throws {@link ForeignHost} if the instance does not belong to the host. */
     void rejectForeignInstance(HostTag tag, Instance existing) {
         if (!belongsTo(existing, tag)) {
-            String zone = SdkComputeApi.zoneName(existing);
+            String zone = ComputeApi.zoneName(existing);
             String name = existing.getName();
             throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and "
-                    + GoogleLabels.describeOwner(existing) + ". Delete it with `gcloud compute instances delete "
+                    + HostLabels.describeOwner(GoogleLabels.readTag(existing))
+                    + ". Delete it with `gcloud compute instances delete "
                     + name + " --zone " + zone + " --project " + api.project()
                     + "`, or rename this topology with skep { name = \"...\" }.");
         }

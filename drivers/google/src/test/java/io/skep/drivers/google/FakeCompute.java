@@ -188,7 +188,7 @@ public final class FakeCompute implements MockCloud, CloudFaults {
     }
 
     void removeInstance(String path) {
-        String name = SdkComputeApi.lastSegment(path);
+        String name = ComputeApi.lastSegment(path);
         instances.byPath.remove(path);
         instances.reportedAttributes.remove(name);
         Guests current = guests;

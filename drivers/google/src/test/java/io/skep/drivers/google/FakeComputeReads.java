@@ -115,7 +115,7 @@ final class FakeComputeReads {
         if (list.get("items") instanceof JsonArray instances) {
             instances.forEach(instance -> {
                 String zone = "zones/"
-                        + SdkComputeApi.lastSegment(FakeInstances.requireString(instance.getAsJsonObject(), "zone"));
+                        + ComputeApi.lastSegment(FakeInstances.requireString(instance.getAsJsonObject(), "zone"));
                 if (!zones.has(zone)) {
                     zones.add(zone, JsonParser.parseString("{instances: []}"));
                 }

@@ -12,6 +12,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.MockCloud;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.remote.CapacityException;
@@ -20,6 +21,7 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -397,5 +399,29 @@ class GoogleHostsTest {
         assertThat(instance("alpha").toString()).contains("ü €");
         assertThat(StartupScript.render("skep", SshKey.make("alpha"), script))
                 .contains(Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        CloudAccessChecks checks = new CloudAccessChecks(driver, sites, DEFAULT_SETTINGS);
+        checks.assertJumpHostAndPortChangeInPlace();
+
+        assertThat(ruleKinds()).containsExactly("closed", "members", "ssh");
+        String members = compute.firewalls.byPath.keySet().stream()
+                .filter(path -> path.contains("members"))
+                .map(ComputeApi::lastSegment)
+                .findFirst()
+                .orElseThrow();
+        assertThat(compute.firewalls.byPath.values())
+                .map(Object::toString)
+                .filteredOn(rule -> rule.contains("\"2222\""))
+                .singleElement()
+                .asString()
+                .contains("\"sourceTags\":[\"" + members + "\"]")
+                .doesNotContain("sourceRanges");
+        assertThat(driver.problems(Entries.of(checks.behindGate()).with("via", Values.text("gate"))))
+                .singleElement()
+                .asString()
+                .startsWith("via is short for");
     }
 }

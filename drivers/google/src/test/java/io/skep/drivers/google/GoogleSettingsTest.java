@@ -26,13 +26,13 @@ class GoogleSettingsTest {
     private static List<String> problems(Map<String, ? extends Value> overrides) {
         Map<String, Value> merged = new TreeMap<>(DEFAULT_SETTINGS);
         merged.putAll(overrides);
-        return GoogleSettingsValidator.validate(Entries.of(merged));
+        return GoogleSettings.Validator.validate(Entries.of(merged));
     }
 
     @Test
     void requires_a_zone_and_an_ssh_source_range() {
         assertThat(problems(Map.of())).isEmpty();
-        assertThat(GoogleSettingsValidator.validate(Entries.NONE))
+        assertThat(GoogleSettings.Validator.validate(Entries.NONE))
                 .satisfiesExactly(
                         zoneProblem -> assertThat(zoneProblem).contains("zone = \"europe-west1-b\""),
                         sshProblem -> assertThat(sshProblem).contains("ssh_from = [\"203.0.113.7/32\"]"));
@@ -62,7 +62,7 @@ class GoogleSettingsTest {
 
     @Test
     void assigns_numbered_hosts_to_zones_round_robin_and_deterministically() {
-        GoogleSettings settings = new GoogleSettings(Entries.of(Map.of("zones", Values.texts(List.of("a", "b", "c")))));
+        GoogleSettings settings = GoogleSettings.of(Entries.of(Map.of("zones", Values.texts(List.of("a", "b", "c")))));
         List<String> zones = IntStream.range(0, 6)
                 .mapToObj(number -> settings.zone("manager-" + number).orElseThrow())
                 .toList();
@@ -84,7 +84,7 @@ class GoogleSettingsTest {
     }
 
     private static String image(Map<String, Value> settings) {
-        return new GoogleSettings(Entries.of(settings)).image();
+        return GoogleSettings.of(Entries.of(settings)).imagePath();
     }
 
     @Test
@@ -105,7 +105,7 @@ class GoogleSettingsTest {
 
     @Test
     void firewall_rules_allow_only_the_configured_sources() {
-        GoogleSettings settings = new GoogleSettings(Entries.of(Map.of(
+        GoogleSettings settings = GoogleSettings.of(Entries.of(Map.of(
                 "ssh_from", Values.texts(List.of("198.51.100.7/32")),
                 "open_ports", Values.texts(List.of("443", "8000-8010/udp")))));
         assertThat(FirewallRules.of(new Ownership("shop", "one"), settings))

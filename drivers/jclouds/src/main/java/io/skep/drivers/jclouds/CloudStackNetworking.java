@@ -12,8 +12,12 @@ import org.jclouds.cloudstack.domain.Zone;
 record CloudStackNetworking(CloudStackApi api) {
 
     /** Adapts the options to the zone's kind of networking, and returns warnings. Read-only. */
-    List<String> configure(CloudStackTemplateOptions options, String zoneId) {
+    List<String> configure(CloudStackTemplateOptions options, String zoneId, boolean publicAddress) {
         Zone zone = api.getZoneApi().getZone(zoneId);
+        if (zone.getNetworkType() != NetworkType.BASIC && !publicAddress) {
+            options.setupStaticNat(false);
+            return List.of();
+        }
         if (zone.getNetworkType() != NetworkType.BASIC) {
             return List.of(
                     "Zone " + zone.getName() + " uses advanced networking, where jclouds applies no"

@@ -1,14 +1,18 @@
 package io.skep.drivers.jclouds;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import com.google.inject.Injector;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.jclouds.Constants;
 import org.jclouds.ContextBuilder;
+import org.jclouds.azurecompute.arm.compute.options.AzureTemplateOptions;
 import org.jclouds.cloudstack.CloudStackApi;
 import org.jclouds.cloudstack.compute.options.CloudStackTemplateOptions;
 import org.jclouds.compute.ComputeService;
@@ -19,6 +23,18 @@ import org.jclouds.compute.domain.NodeMetadata;
 import org.jclouds.compute.domain.Template;
 import org.jclouds.compute.options.TemplateOptions;
 import org.jclouds.concurrent.config.ExecutorServiceModule;
+import org.jclouds.http.HttpCommand;
+import org.jclouds.http.HttpCommandExecutorService;
+import org.jclouds.http.HttpRequest;
+import org.jclouds.http.HttpUtils;
+import org.jclouds.location.functions.RegionToEndpoint;
+import org.jclouds.openstack.keystone.auth.filters.AuthenticateRequest;
+import org.jclouds.openstack.nova.v2_0.NovaApi;
+import org.jclouds.openstack.nova.v2_0.compute.options.NovaTemplateOptions;
+import org.jclouds.openstack.nova.v2_0.domain.Server;
+import org.jclouds.openstack.nova.v2_0.domain.regionscoped.RegionAndId;
+import org.jclouds.openstack.nova.v2_0.features.ServerApi;
+import org.jclouds.openstack.nova.v2_0.options.CreateServerOptions;
 
 /** Implements {@link NodeService} with jclouds' provider-independent {@link ComputeService}. */
 record ComputeServiceNodes(
@@ -31,7 +47,7 @@ record ComputeServiceNodes(
             Optional<String> endpoint,
             Map<String, String> environment,
             JcloudsPacing pacing) {
-        JcloudsLogging.disableLogging();
+        JcloudsCallLog.disableLogging();
         Properties properties = provider.properties(environment);
         // After a gateway error, jclouds would repeat the create request and get a second machine.
         properties.setProperty(Constants.PROPERTY_MAX_RETRIES, "0");
@@ -99,11 +115,11 @@ record ComputeServiceNodes(
             // This request tests the credentials, even if no setting is known yet.
             service.listHardwareProfiles();
             TemplateLookup lookup = new TemplateLookup(service, settings);
-            if (settings.text("image").isEmpty()) {
+            if (settings.image().isEmpty()) {
                 lookup.checkRegionAndHardware();
                 return List.of();
             }
-            return configureNetworking(lookup.resolve(options(settings)));
+            return configureNetworking(lookup.resolve(options(settings)), settings);
         } catch (UserError e) {
             throw e;
         } catch (RuntimeException e) {
@@ -123,8 +139,8 @@ record ComputeServiceNodes(
             TemplateOptions options = options(settings).nodeNames(List.of(name)).userMetadata(metadata);
             userDataOption.setUserData(options, userData);
             Template template = new TemplateLookup(service, settings).resolve(options);
-            configureNetworking(template);
-            Optional<JcloudsNovaCalls> nova = JcloudsNovaCalls.of(service);
+            configureNetworking(template, settings);
+            Optional<NovaCalls> nova = NovaCalls.of(service);
             if (nova.isPresent()) {
                 nova.get().create(name, template);
             } else {
@@ -140,17 +156,17 @@ record ComputeServiceNodes(
 
     private TemplateOptions options(JcloudsSettings settings) {
         return service.templateOptions()
-                .securityGroups(settings.texts("security_groups"))
-                .networks(settings.texts("networks"))
+                .securityGroups(settings.securityGroups())
+                .networks(settings.networks())
                 // No ports: jclouds would open them to the whole internet.
                 .inboundPorts();
     }
 
     /** Completes the template's options, and returns warnings. */
-    private List<String> configureNetworking(Template template) {
+    private List<String> configureNetworking(Template template, JcloudsSettings settings) {
         return template.getOptions() instanceof CloudStackTemplateOptions options
                 ? new CloudStackNetworking(service.getContext().unwrapApi(CloudStackApi.class))
-                        .configure(options, template.getLocation().getId())
+                        .configure(options, template.getLocation().getId(), settings.publicAddress())
                 : List.of();
     }
 
@@ -158,7 +174,7 @@ record ComputeServiceNodes(
     public Optional<String> fault(String id) throws RemoteException, InterruptedException {
         pacing.awaitResume();
         try {
-            return JcloudsNovaCalls.of(service).flatMap(nova -> nova.fault(id));
+            return NovaCalls.of(service).flatMap(nova -> nova.fault(id));
         } catch (RuntimeException e) {
             throw JcloudsErrors.translate(provider, "read machine " + id, e);
         }
@@ -168,7 +184,7 @@ record ComputeServiceNodes(
     public void start(String id) throws RemoteException, InterruptedException {
         pacing.awaitResume();
         try {
-            Optional<JcloudsNovaCalls> nova = JcloudsNovaCalls.of(service);
+            Optional<NovaCalls> nova = NovaCalls.of(service);
             if (nova.isEmpty() || !nova.get().startIfShutOff(id)) {
                 service.resumeNode(id);
             }
@@ -184,6 +200,91 @@ record ComputeServiceNodes(
             service.destroyNode(id);
         } catch (RuntimeException e) {
             throw JcloudsErrors.translate(provider, "destroy machine " + id, e);
+        }
+    }
+
+    /** Sets the cloud-init user data for a new machine. Each cloud has its own template option for this. */
+    interface UserDataOption {
+
+        /** The implementation for the clouds listed in {@link JcloudsProvider}. */
+        UserDataOption DEFAULT = (options, userData) -> {
+            byte[] bytes = userData.getBytes(StandardCharsets.UTF_8);
+            switch (options) {
+                case NovaTemplateOptions nova -> nova.userData(bytes);
+                case CloudStackTemplateOptions cloudStack -> cloudStack.userData(bytes);
+                // Azure requires Base64, and jclouds leaves the encoding to its caller.
+                case AzureTemplateOptions azure ->
+                    azure.customData(Base64.getEncoder().encodeToString(bytes));
+                default -> throw new IllegalStateException("cannot set user data on " + options.getClass());
+            }
+        };
+
+        void setUserData(TemplateOptions options, String userData);
+    }
+
+    /** The operations that jclouds' portable compute service gets wrong on Nova. */
+    private record NovaCalls(ComputeServiceContext context) {
+
+        /** Returns the operations if the cloud runs Nova. */
+        static Optional<NovaCalls> of(ComputeService service) {
+            return service.templateOptions() instanceof NovaTemplateOptions
+                    ? Optional.of(new NovaCalls(service.getContext()))
+                    : Optional.empty();
+        }
+
+        /** Requests a server without waiting for it. jclouds would poll a server that has failed for 20 minutes. */
+        void create(String name, Template template) {
+            NovaTemplateOptions options = template.getOptions().as(NovaTemplateOptions.class);
+            servers(template.getLocation().getId())
+                    .create(
+                            name,
+                            template.getImage().getProviderId(),
+                            template.getHardware().getProviderId(),
+                            new CreateServerOptions()
+                                    .metadata(options.getUserMetadata())
+                                    .userData(options.getUserData())
+                                    .securityGroupNames(options.getGroups())
+                                    .networks(options.getNetworks()));
+        }
+
+        /**
+         * Starts the server if it is shut off, and returns whether it did. jclouds treats such a server as suspended, but
+         * Nova refuses to resume it.
+         */
+        boolean startIfShutOff(String id) {
+            RegionAndId serverId = RegionAndId.fromSlashEncoded(id);
+            ServerApi servers = servers(serverId.getRegion());
+            Server current = servers.get(serverId.getId());
+            if (current == null || current.getStatus() != Server.Status.SHUTOFF) {
+                return false;
+            }
+            servers.start(serverId.getId());
+            return true;
+        }
+
+        /** Returns why a server has failed. jclouds' own model of a server omits this field. */
+        Optional<String> fault(String id) {
+            RegionAndId serverId = RegionAndId.fromSlashEncoded(id);
+            Injector injector = context.utils().injector();
+            HttpRequest request = HttpRequest.builder()
+                    .method("GET")
+                    .endpoint(injector.getInstance(RegionToEndpoint.class).apply(serverId.getRegion()) + "/servers/"
+                            + serverId.getId())
+                    .addHeader("Accept", "application/json")
+                    .filter(injector.getInstance(AuthenticateRequest.class))
+                    .build();
+            byte[] body = HttpUtils.closeClientButKeepContentStream(
+                    injector.getInstance(HttpCommandExecutorService.class).invoke(new HttpCommand(request)));
+            Map<?, ?> reply = context.utils().json().fromJson(new String(body, StandardCharsets.UTF_8), Map.class);
+            return reply.get("server") instanceof Map<?, ?> server
+                            && server.get("fault") instanceof Map<?, ?> fault
+                            && fault.get("message") instanceof String message
+                    ? Optional.of(message)
+                    : Optional.empty();
+        }
+
+        private ServerApi servers(String region) {
+            return context.unwrapApi(NovaApi.class).getServerApi(region);
         }
     }
 }

@@ -1,10 +1,14 @@
 package io.skep.drivers.jclouds;
 
 import io.skep.plans.log.DebugLog;
+import java.util.List;
 import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jclouds.logging.Logger;
+import java.util.stream.Stream;
+import org.jclouds.logging.Logger.LoggerFactory;
 import org.jclouds.logging.NullLogger;
 import org.jclouds.logging.config.LoggingModule;
 
@@ -13,6 +17,9 @@ import org.jclouds.logging.config.LoggingModule;
  * use different HTTP clients, and these log messages are the only hook that they share.
  */
 final class JcloudsCallLog extends LoggingModule {
+    /** Strong references to the loggers. An unreferenced logger is garbage collected and loses its level. */
+    private static final List<Logger> LOGGERS =
+            Stream.of("jclouds", "org.jclouds").map(Logger::getLogger).toList();
 
     private static final Pattern REQUEST_LINE =
             Pattern.compile("(\\w+) \\w+://(?:[^/@]*@)?([^/?\\s]+?)(?::\\d+)?(/[^?\\s]*)?(\\?\\S*)? .*");
@@ -23,7 +30,7 @@ final class JcloudsCallLog extends LoggingModule {
     private static final ThreadLocal<DebugLog.Call> PENDING = new ThreadLocal<>();
 
     @Override
-    public Logger.LoggerFactory createLoggerFactory() {
+    public LoggerFactory createLoggerFactory() {
         return _ -> new RequestLogger();
     }
 
@@ -72,5 +79,13 @@ final class JcloudsCallLog extends LoggingModule {
         public void error(Throwable throwable, String message, Object... args) {
             end("failed");
         }
+    }
+
+    /**
+     * Turns the jclouds loggers off, before a client is created. Their lines contain each request with its arguments,
+     * including credentials and private host keys. jclouds' own null logging module would still write errors.
+     */
+    static void disableLogging() {
+        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
     }
 }

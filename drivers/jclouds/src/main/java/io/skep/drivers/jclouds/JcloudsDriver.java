@@ -117,16 +117,15 @@ public final class JcloudsDriver implements Driver {
 
     @Override
     public Optional<CloudAccount> checkAccount(Site site) throws RemoteException, InterruptedException {
-        JcloudsSettings settings = new JcloudsSettings(site.settings());
-        if (settings.text("provider").isEmpty()) {
+        JcloudsSettings settings = JcloudsSettings.of(site.settings());
+        if (settings.providerId().isEmpty()) {
             throw new DriverUnavailableException("The provider is not known until apply.");
         }
         JcloudsProvider provider = settings.provider();
-        provider.checkAvailable(environment, settings.text("endpoint"));
+        provider.checkAvailable(environment, settings.endpoint());
         List<String> warnings =
                 JcloudsPacing.reportingTo(site::say, () -> hosts(site).nodes().check(settings));
-        return Optional.of(
-                new CloudAccount(provider.describeAccount(environment, settings.text("endpoint")), warnings));
+        return Optional.of(new CloudAccount(provider.describeAccount(environment, settings.endpoint()), warnings));
     }
 
     @Override
@@ -143,8 +142,8 @@ public final class JcloudsDriver implements Driver {
     }
 
     private JcloudsHosts hosts(Site site) {
-        JcloudsSettings settings = new JcloudsSettings(site.settings());
-        return hosts(new CloudKey(settings.provider(), settings.text("endpoint")));
+        JcloudsSettings settings = JcloudsSettings.of(site.settings());
+        return hosts(new CloudKey(settings.provider(), settings.endpoint()));
     }
 
     private JcloudsHosts hosts(CloudKey cloud) {

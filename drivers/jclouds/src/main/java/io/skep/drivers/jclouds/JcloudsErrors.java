@@ -1,6 +1,7 @@
 package io.skep.drivers.jclouds;
 
 import com.google.common.base.Throwables;
+import io.skep.drivers.support.ApiException;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
@@ -19,8 +20,6 @@ import org.jclouds.util.Throwables2;
  * contains the whole request, including the cloud credentials or a host's private key.
  */
 final class JcloudsErrors {
-
-    private static final int MAX_BODY_LENGTH = 200;
 
     /** How Nova, Azure and CloudStack name an exhausted quota. */
     private static final List<String> QUOTA_ERRORS = List.of(
@@ -86,7 +85,7 @@ final class JcloudsErrors {
         return shortageCode(message)
                 .map(code -> new CapacityException(new CapacityShortage(
                         settings.describeSize(),
-                        settings.text("region").orElse("the default region"),
+                        settings.region().orElse("the default region"),
                         code,
                         abbreviate(message),
                         QUOTA_ERRORS.contains(code)
@@ -111,7 +110,6 @@ final class JcloudsErrors {
     }
 
     static String abbreviate(String body) {
-        String line = body.replaceAll("\\s+", " ").strip();
-        return line.length() <= MAX_BODY_LENGTH ? line : line.substring(0, MAX_BODY_LENGTH) + "...";
+        return ApiException.abbreviate(body.replaceAll("\\s+", " ").strip());
     }
 }

@@ -8,16 +8,14 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,10 +110,10 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
     }
 
     private CloudNode createMachine(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        JcloudsSettings settings = new JcloudsSettings(site.settings());
+        JcloudsSettings settings = JcloudsSettings.of(site.settings());
         SshKey hostKey = SshKey.make(tag.name());
-        TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.values(), "metadata"));
-        settings.storableSettings().forEach((name, text) -> metadata.put(HostLabels.SETTING_PREFIX + name, text));
+        TreeMap<String, String> metadata = new TreeMap<>(settings.metadata());
+        metadata.putAll(JcloudsSettings.STORED.toMetadata(site.settings()));
         metadata.putAll(HostLabels.of(tag));
         metadata.put(HostLabels.HOST_KEY, hostKey.publicLine());
         CloudInit cloudInit = new CloudInit(
@@ -192,32 +190,20 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
     }
 
     private Found toFound(Site site, CloudNode node) {
-        Optional<String> sshAddress = node.publicAddress().or(node::privateAddress);
-        Entries settings = storedSettings(node);
-        String user = Values.textOf(settings, "user").orElseGet(() -> new JcloudsSettings(Entries.NONE).user());
+        JcloudsSettings configured = JcloudsSettings.of(site.settings());
+        Entries stored = JcloudsSettings.STORED.fromMetadata(node.metadata());
+        Optional<String> sshAddress = configured.usesPrivateAddress()
+                ? node.privateAddress().or(node::publicAddress)
+                : node.publicAddress().or(node::privateAddress);
         Optional<Endpoint> endpoint = sshAddress
-                .filter(address -> node.state() == CloudNode.NodeStatus.RUNNING)
-                .map(address -> new Endpoint(
+                .filter(_ -> node.state() == CloudNode.NodeStatus.RUNNING)
+                .map(address -> configured.sshEndpoint(
+                        site,
                         address,
-                        22,
-                        user,
-                        Optional.of(loginKey(site).file().toAbsolutePath()),
-                        new HostTrust.PublicKey(node.get(HostLabels.HOST_KEY))));
-        Optional<String> privateAddress =
-                node.publicAddress().isPresent() && endpoint.isPresent() ? node.privateAddress() : Optional.empty();
-        return new Found(
-                node.id(), endpoint.isPresent() && loginKey(site).exists(), endpoint, privateAddress, settings);
-    }
-
-    private static Entries storedSettings(CloudNode node) {
-        TreeMap<String, Value> settings = new TreeMap<>();
-        node.metadata().forEach((key, text) -> {
-            if (key.startsWith(HostLabels.SETTING_PREFIX)) {
-                String name = key.substring(HostLabels.SETTING_PREFIX.length());
-                settings.put(name, JcloudsSettings.parseStored(name, text));
-            }
-        });
-        return new Entries(settings);
+                        JcloudsSettings.of(stored).user(),
+                        loginKey(site),
+                        node.get(HostLabels.HOST_KEY)));
+        return CloudAccess.found(node.id(), endpoint, loginKey(site), node.privateAddress(), stored);
     }
 
     private LoginKey loginKey(Site site) {

@@ -1,6 +1,7 @@
 package io.skep.drivers.jclouds;
 
-import io.skep.drivers.support.IdempotentCreate.ApiCall;
+import io.skep.drivers.support.Waiting;
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
@@ -15,13 +16,11 @@ final class JcloudsPacing {
     /** jclouds passes no context to its retry handlers, but runs them on the calling thread. */
     private static final ThreadLocal<Consumer<String>> PROGRESS = ThreadLocal.withInitial(() -> _ -> {});
 
-    private final InstantSource clock;
-    private final RetryPolicy.Sleeper sleeper;
+    private final Waiting waiting;
     private final AtomicReference<Instant> resumeAt = new AtomicReference<>(Instant.EPOCH);
 
     JcloudsPacing(InstantSource clock, RetryPolicy.Sleeper sleeper) {
-        this.clock = clock;
-        this.sleeper = sleeper;
+        this.waiting = new Waiting(clock, sleeper);
     }
 
     /** Runs a call, and reports its waits for a rate limit to {@code progress}. */
@@ -36,21 +35,21 @@ final class JcloudsPacing {
 
     /** Starts waiting up to 20 minutes for a machine. */
     Backoff startPolling() {
-        return RetryPolicy.ofAttempts(240, Duration.ofSeconds(5)).start(clock, sleeper);
+        return waiting.start(RetryPolicy.ofAttempts(240, Duration.ofSeconds(5)));
     }
 
     void pauseFor(Duration wait) {
         resumeAt.accumulateAndGet(
-                clock.instant().plus(wait), (first, second) -> first.isAfter(second) ? first : second);
+                waiting.clock().instant().plus(wait), (first, second) -> first.isAfter(second) ? first : second);
     }
 
     /** Waits until the latest pause is over, whichever thread began it. */
     void awaitResume() throws InterruptedException {
-        Duration wait = Duration.between(clock.instant(), resumeAt.get());
+        Duration wait = Duration.between(waiting.clock().instant(), resumeAt.get());
         if (wait.isPositive()) {
             PROGRESS.get()
                     .accept("Waiting " + Math.ceilDiv(wait.toMillis(), 1000) + "s for the rate limit of the cloud");
-            sleeper.sleep(wait);
+            waiting.sleeper().sleep(wait);
         }
     }
 }

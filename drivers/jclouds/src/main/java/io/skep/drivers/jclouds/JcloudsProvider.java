@@ -36,12 +36,16 @@ enum JcloudsProvider {
         return switch (this) {
             case AZURE ->
                 Map.of(
-                        "azurecompute-arm.tenantId", "AZURE_TENANT_ID",
-                        "azurecompute-arm.subscriptionId", "AZURE_SUBSCRIPTION_ID");
+                        "azurecompute-arm.tenantId",
+                        "AZURE_TENANT_ID",
+                        "azurecompute-arm.subscriptionId",
+                        "AZURE_SUBSCRIPTION_ID");
             case OPENSTACK ->
                 Map.of(
-                        "jclouds.keystone.scope", "OS_PROJECT_NAME",
-                        "jclouds.keystone.project-domain-name", "OS_PROJECT_DOMAIN_NAME");
+                        "jclouds.keystone.scope",
+                        "OS_PROJECT_NAME",
+                        "jclouds.keystone.project-domain-name",
+                        "OS_PROJECT_DOMAIN_NAME");
             case CLOUDSTACK, RACKSPACE -> Map.of();
         };
     }

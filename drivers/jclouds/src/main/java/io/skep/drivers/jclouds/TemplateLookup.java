@@ -26,7 +26,7 @@ record TemplateLookup(ComputeService service, JcloudsSettings settings) {
 
     Template resolve(TemplateOptions options) {
         Optional<Location> region = region();
-        Image image = select("image", settings.text("image").orElse(""), service.listImages(), region);
+        Image image = select("image", settings.image(), service.listImages(), region);
         // By ID, because fromImage and fromHardware accept anything that is merely similar.
         TemplateBuilder template =
                 service.templateBuilder().imageId(image.getId()).options(options);
@@ -58,13 +58,13 @@ record TemplateLookup(ComputeService service, JcloudsSettings settings) {
     }
 
     private Optional<Hardware> hardware(Optional<Location> region) {
-        return settings.text("hardware")
+        return settings.hardware()
                 .map(selector -> select("hardware", selector, service.listHardwareProfiles(), region));
     }
 
     /** Finds the region by its ID or by its description, which is the name of a CloudStack zone. */
     private Optional<Location> region() {
-        return settings.text("region").map(region -> {
+        return settings.region().map(region -> {
             Set<? extends Location> locations = service.listAssignableLocations();
             return Stream.<Location>concat(
                             locations.stream().filter(location -> region.equals(location.getId())),

@@ -71,10 +71,10 @@ class CloudStackNetworkingTest {
     void a_basic_zone_takes_security_groups_by_name_or_id_and_no_static_nat() {
         CloudStackTemplateOptions options = options("swarm", GROUP_ID);
 
-        assertThat(networking.configure(options, "basic")).isEmpty();
+        assertThat(networking.configure(options, "basic", true)).isEmpty();
         assertThat(options.getSecurityGroupIds()).containsExactly("g1", GROUP_ID);
         assertThat(options.shouldSetupStaticNat()).isFalse();
-        assertThatThrownBy(() -> networking.configure(options("swam"), "basic"))
+        assertThatThrownBy(() -> networking.configure(options("swam"), "basic", true))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("security_groups", "Did you mean \"swarm\"?");
     }
@@ -83,10 +83,19 @@ class CloudStackNetworkingTest {
     void an_advanced_zone_gives_a_warning() {
         CloudStackTemplateOptions options = options("swarm");
 
-        assertThat(networking.configure(options, "advanced"))
+        assertThat(networking.configure(options, "advanced", true))
                 .singleElement()
                 .asString()
                 .contains("advanced networking");
         assertThat(options.getSecurityGroupIds()).isEmpty();
+    }
+
+    @Test
+    void an_advanced_zone_acquires_no_address_for_a_private_host() {
+        CloudStackTemplateOptions options = options();
+        assertThat(options.shouldSetupStaticNat()).isTrue();
+
+        assertThat(networking.configure(options, "advanced", false)).isEmpty();
+        assertThat(options.shouldSetupStaticNat()).isFalse();
     }
 }

@@ -93,7 +93,7 @@ class JcloudsProviderTest {
     void a_failed_job_is_a_shortage_without_the_text_of_jclouds() {
         Exception thrown = new IllegalStateException("job 1 failed: errorCode=INSUFFICIENT_CAPACITY_ERROR " + SECRET);
 
-        assertThat(JcloudsErrors.shortage(new JcloudsSettings(Entries.NONE), thrown)
+        assertThat(JcloudsErrors.shortage(JcloudsSettings.of(Entries.NONE), thrown)
                         .orElseThrow())
                 .isInstanceOfSatisfying(
                         CapacityException.class,

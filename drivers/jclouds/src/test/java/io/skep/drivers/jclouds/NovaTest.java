@@ -9,6 +9,7 @@ import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.contract.CloudAccessChecks;
 import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.DriverContract;
 import io.skep.drivers.contract.ExampleRunner;
@@ -18,6 +19,7 @@ import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.util.List;
@@ -235,5 +237,14 @@ class NovaTest extends DriverContract {
     void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("jclouds", folder, nova.environment())
                 .run(text -> text.replace("\"cloudstack\"", "\"openstack-nova\""), this::objects);
+    }
+
+    @Test
+    void reaches_a_host_through_a_jump_host_on_another_port() throws Exception {
+        new CloudAccessChecks(driver(), sites(), settings()).assertJumpHostAndPortChangeInPlace();
+        assertThat(driver().problems(Entries.of(settings()).with("public_address", Values.bool(false))))
+                .singleElement()
+                .asString()
+                .contains("only with provider cloudstack");
     }
 }

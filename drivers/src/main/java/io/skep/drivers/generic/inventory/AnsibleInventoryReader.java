@@ -3,9 +3,13 @@ package io.skep.drivers.generic.inventory;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads an Ansible inventory from a file or a directory, with its group_vars, host_vars and ansible.cfg. Runs no script or plugin. */
 public final class AnsibleInventoryReader {
@@ -116,6 +120,126 @@ public final class AnsibleInventoryReader {
             new YamlInventory(inventory).read(name, text);
         } else {
             new IniInventory(name, text).read(inventory);
+        }
+    }
+
+    /** Reads the {@code group_vars} and {@code host_vars} directories of an inventory. */
+    private record AnsibleVariableFiles(InventoryFiles files, Inventory inventory) {
+
+        /** The prefix of a file that is encrypted with ansible-vault. */
+        static final String VAULT_HEADER = "$ANSIBLE_VAULT;";
+
+        private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
+
+        void read(Path directory) {
+            for (String group : inventory.groupNames()) {
+                inventory.addGroupFileVariables(group, readVariables(directory.resolve("group_vars"), group));
+            }
+            for (String host : inventory.hostNames()) {
+                inventory.addHostFileVariables(host, readVariables(directory.resolve("host_vars"), host));
+            }
+        }
+
+        private Map<String, Inventory.AnsibleVariable> readVariables(Path directory, String name) {
+            Map<String, Inventory.AnsibleVariable> variables = new LinkedHashMap<>();
+            for (Path file : filesOf(directory, name)) {
+                String text = files.readText(file);
+                if (text.startsWith(VAULT_HEADER)) {
+                    inventory.addNote(files.displayName(file) + " is encrypted and is not read.");
+                } else {
+                    variables.putAll(
+                            YamlValue.parse(files.displayName(file), text).variables());
+                }
+            }
+            return variables;
+        }
+
+        /**
+         * Returns the variable files of a group or host. Ansible uses the first of NAME, NAME.yml, NAME.yaml and NAME.json,
+         * which may be a directory.
+         */
+        private List<Path> filesOf(Path directory, String name) {
+            if (!Files.isDirectory(directory) || name.contains("/") || name.contains("\0") || name.startsWith(".")) {
+                return List.of();
+            }
+            return EXTENSIONS.stream()
+                    .map(extension -> directory.resolve(name + extension))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .map(path -> Files.isDirectory(path)
+                            ? files.listRecursively(
+                                    path, fileName -> fileName.matches("[^.]*[^.~]|[^.].*\\.(ya?ml|json)"))
+                            : List.of(path))
+                    .orElse(List.of());
+        }
+    }
+
+    /** Reads an inventory in Ansible's YAML format. */
+    private static final class YamlInventory {
+
+        /**
+         * Identifies a group definition that has been read. YAML aliases can repeat a definition any number of times, so
+         * each is read only once. Nodes compare by identity.
+         */
+        private record GroupDefinition(String group, Node node) {}
+
+        private final Inventory inventory;
+        private final Set<GroupDefinition> visited = new HashSet<>();
+
+        YamlInventory(Inventory inventory) {
+            this.inventory = inventory;
+        }
+
+        /**
+         * Adds the file's groups to the inventory. Invalid input causes a {@link io.skep.plans.failure.UserError} that
+         * includes its location.
+         */
+        void read(String name, String text) {
+            YamlValue.parse(name, text).entries().forEach((group, definition) -> readGroup(group, definition, 0));
+        }
+
+        private void readGroup(String group, YamlValue definition, int depth) {
+            if (depth > YamlValue.MAX_DEPTH) {
+                throw YamlValue.nestingTooDeepError(definition.location());
+            }
+            if (definition.text().isPresent()) {
+                inventory.addNote(definition.location() + ": \"" + group + "\" is not a group and is ignored.");
+                return;
+            }
+            if (!visited.add(new GroupDefinition(group, definition.node()))) {
+                return;
+            }
+            definition.entries().forEach((key, value) -> {
+                switch (key) {
+                    case "hosts" -> readHosts(group, value);
+                    case "vars" ->
+                        value.variables()
+                                .forEach((name, variable) -> inventory.setGroupVariable(group, name, variable));
+                    case "children" -> readChildren(group, value, depth);
+                    default ->
+                        inventory.addNote(
+                                value.location() + ": \"" + key + "\" is not a valid key in a group and is ignored.");
+                }
+            });
+        }
+
+        private void readHosts(String group, YamlValue hosts) {
+            hosts.text()
+                    .ifPresentOrElse(
+                            name -> inventory.addHost(group, name, Map.of(), hosts.location()),
+                            () -> hosts.entries()
+                                    .forEach((pattern, host) ->
+                                            inventory.addHost(group, pattern, host.variables(), host.location())));
+        }
+
+        private void readChildren(String group, YamlValue children, int depth) {
+            children.text()
+                    .ifPresentOrElse(
+                            name -> inventory.addChild(group, name),
+                            () -> children.entries().forEach((child, definition) -> {
+                                inventory.addChild(group, child);
+                                readGroup(child, definition, depth + 1);
+                            }));
         }
     }
 }

@@ -3,15 +3,20 @@ package io.skep.drivers.generic.sshconfig;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads an OpenSSH configuration for one host, from top to bottom. For each keyword the first applicable line wins,
@@ -164,7 +169,7 @@ final class SshConfigReader {
         Path absolutePath = path.startsWith("/")
                 ? Path.of(path)
                 : localUser.home().resolve(".ssh").resolve(path);
-        for (Path file : IncludedFiles.expand(absolutePath.normalize())) {
+        for (Path file : expand(absolutePath.normalize())) {
             if (depth > MAX_INCLUDE_DEPTH) {
                 throw new UserError("Include is nested more than " + MAX_INCLUDE_DEPTH + " levels deep at " + file
                         + ". Check whether the file includes itself");
@@ -204,6 +209,112 @@ final class SshConfigReader {
             throw new UserError(file + " is not UTF-8 or UTF-16 text", e);
         } catch (IOException e) {
             throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
+        }
+    }
+
+    /** Returns the files, if any, that match an {@code Include} path, sorted. Its wildcards do not match hidden files. */
+    private static List<Path> expand(Path path) {
+        Path root = path.getRoot();
+        List<Path> matches = root == null ? List.of() : List.of(root);
+        for (Path segment : path) {
+            List<Path> next = new ArrayList<>();
+            matches.forEach(directory -> next.addAll(expandSegment(directory, segment.toString())));
+            matches = next;
+        }
+        return matches.stream().filter(Files::isRegularFile).toList();
+    }
+
+    private static List<Path> expandSegment(Path directory, String segment) {
+        if (segment.indexOf('*') < 0 && segment.indexOf('?') < 0) {
+            Path child = directory.resolve(segment);
+            return Files.exists(child) ? List.of(child) : List.of();
+        }
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(entry -> matchesName(segment, String.valueOf(entry.getFileName())))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the directory " + directory, e);
+        }
+    }
+
+    private static boolean matchesName(String pattern, String name) {
+        return HostPatterns.matches(pattern, name) && (pattern.startsWith(".") || !name.startsWith("."));
+    }
+
+    /** The criteria of a {@code Match} line. */
+    private record MatchLine(List<Criterion> criteria) {
+
+        /** Whether a block applies. It is unknown if that depends on a criterion that skep does not evaluate, such as {@code exec}. */
+        enum MatchOutcome {
+            YES,
+            NO,
+            UNKNOWN
+        }
+
+        /** One criterion; {@code argument} is empty for those that take none. */
+        record Criterion(String name, boolean negated, String argument) {}
+
+        private static final Set<String> WITHOUT_ARGUMENT = Set.of("all", "canonical", "final");
+
+        static MatchLine parse(SshConfigLine line) {
+            List<Criterion> criteria = new ArrayList<>();
+            Iterator<String> args = line.args().iterator();
+            while (args.hasNext()) {
+                String[] parts = args.next().split("=", 2);
+                boolean negated = parts[0].startsWith("!");
+                String name = parts[0].substring(negated ? 1 : 0).toLowerCase(Locale.ROOT);
+                String argument = parts.length > 1 ? parts[1] : "";
+                if (parts.length == 1 && !WITHOUT_ARGUMENT.contains(name)) {
+                    if (!args.hasNext()) {
+                        throw new UserError(line.location() + ": Match " + name + " requires an argument");
+                    }
+                    argument = args.next();
+                }
+                criteria.add(new Criterion(name, negated, argument));
+            }
+            if (criteria.isEmpty()) {
+                throw new UserError(line.location() + ": Match requires a criterion");
+            }
+            return new MatchLine(criteria);
+        }
+
+        /** Returns whether this line makes ssh read the configuration a second time. */
+        boolean requestsFinalPass() {
+            return criteria.stream().anyMatch(criterion -> criterion.name().equals("final"));
+        }
+
+        /**
+         * Evaluates all criteria.
+         *
+         * @param subjects the value to match against the patterns of each criterion, by criterion name
+         */
+        MatchOutcome evaluate(Map<String, String> subjects, boolean finalPass) {
+            MatchOutcome result = MatchOutcome.YES;
+            for (Criterion criterion : criteria) {
+                Optional<Boolean> matched = evaluateCriterion(criterion, subjects, finalPass);
+                if (matched.isEmpty()) {
+                    result = MatchOutcome.UNKNOWN;
+                } else if (matched.get() == criterion.negated()) {
+                    return MatchOutcome.NO;
+                }
+            }
+            return result;
+        }
+
+        private static Optional<Boolean> evaluateCriterion(
+                Criterion criterion, Map<String, String> subjects, boolean finalPass) {
+            if (WITHOUT_ARGUMENT.contains(criterion.name())) {
+                return Optional.of(finalPass || criterion.name().equals("all"));
+            }
+            boolean ignoreCase = criterion.name().endsWith("host");
+            String patterns = ignoreCase ? criterion.argument().toLowerCase(Locale.ROOT) : criterion.argument();
+            return Optional.ofNullable(subjects.get(criterion.name()))
+                    .map(subject -> ignoreCase ? subject.toLowerCase(Locale.ROOT) : subject)
+                    .map(new HostPatterns(List.of(patterns.split(",", -1)))::matchesHost);
         }
     }
 }

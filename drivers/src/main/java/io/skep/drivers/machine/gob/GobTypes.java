@@ -35,12 +35,18 @@ final class GobTypes {
     private static final int MAP = 23;
 
     private final Map<Integer, GobType> types = new HashMap<>(Map.of(
-            BOOL, Basic.BOOL,
-            INT, Basic.INT,
-            UINT, Basic.UINT,
-            BYTES, Basic.BYTES,
-            STRING, Basic.STRING,
-            INTERFACE, Basic.INTERFACE));
+            BOOL,
+            Basic.BOOL,
+            INT,
+            Basic.INT,
+            UINT,
+            Basic.UINT,
+            BYTES,
+            Basic.BYTES,
+            STRING,
+            Basic.STRING,
+            INTERFACE,
+            Basic.INTERFACE));
 
     GobTypes() {
         Field common = new Field("CommonType", COMMON);

@@ -1,10 +1,14 @@
 package io.skep.drivers.aws.credentials;
 
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -14,8 +18,10 @@ import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
 
 /**
  * Chooses one source of AWS credentials, in the order of the SDK's default chain. Unlike that chain, it never moves on
@@ -187,5 +193,97 @@ public final class AwsCredentials {
 
     private boolean hasAny(String... names) {
         return Stream.of(names).anyMatch(name -> environment.variable(name).isPresent());
+    }
+
+    /** Chooses a source of credentials on first use, and keeps to it. Thread-safe. */
+    private static final class SingleSourceProvider implements AwsCredentialsProvider {
+
+        private final Supplier<CredentialOrigin> choice;
+        private @Nullable CredentialOrigin origin;
+        private @Nullable AwsCredentialsProvider provider;
+
+        SingleSourceProvider(Supplier<CredentialOrigin> choice) {
+            this.choice = choice;
+        }
+
+        @Override
+        public synchronized software.amazon.awssdk.auth.credentials.AwsCredentials resolveCredentials() {
+            if (origin == null) {
+                origin = choice.get();
+            }
+            // The SDK's own STS and SSO clients look for an HTTP client with the thread's class loader, and skep's
+            // cannot
+            // see this module's libraries.
+            Thread thread = Thread.currentThread();
+            ClassLoader previous = thread.getContextClassLoader();
+            thread.setContextClassLoader(SingleSourceProvider.class.getClassLoader());
+            try {
+                if (provider == null) {
+                    provider = origin.provider().get();
+                }
+                return provider.resolveCredentials();
+            } catch (AbortedException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                throw origin.explain(e);
+            } finally {
+                thread.setContextClassLoader(previous);
+            }
+        }
+    }
+
+    /** Reads the AWS CLI's variables and the two files that they locate. */
+    private static final class AwsEnvironment {
+
+        static final String DEFAULT_PROFILE = "default";
+
+        private final Map<String, String> variables;
+
+        AwsEnvironment(Map<String, String> variables) {
+            this.variables = variables;
+        }
+
+        /** Returns a variable. An empty one counts as unset, as pipelines leave it for a secret that does not exist. */
+        Optional<String> variable(String name) {
+            return Optional.ofNullable(variables.get(name)).map(String::strip).filter(value -> !value.isEmpty());
+        }
+
+        String profileName() {
+            return variable("AWS_PROFILE").orElse(DEFAULT_PROFILE);
+        }
+
+        Path configFile() {
+            return file("AWS_CONFIG_FILE", "config");
+        }
+
+        Path credentialsFile() {
+            return file("AWS_SHARED_CREDENTIALS_FILE", "credentials");
+        }
+
+        ProfileFile profiles() {
+            ProfileFile.Aggregator profiles = ProfileFile.aggregator();
+            read(credentialsFile(), ProfileFile.Type.CREDENTIALS).ifPresent(profiles::addFile);
+            read(configFile(), ProfileFile.Type.CONFIGURATION).ifPresent(profiles::addFile);
+            return profiles.build();
+        }
+
+        private static Optional<ProfileFile> read(Path file, ProfileFile.Type type) {
+            if (!Files.isRegularFile(file)) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(
+                        ProfileFile.builder().content(file).type(type).build());
+            } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+                throw SdkClientException.create("Cannot read the AWS profiles in " + file + ": " + e.getMessage(), e);
+            }
+        }
+
+        private Path file(String variable, String name) {
+            Path home = Path.of(variable("HOME").orElseGet(() -> System.getProperty("user.home")));
+            return variable(variable)
+                    .map(path -> path.startsWith("~/") ? home.resolve(path.substring(2)) : Path.of(path))
+                    .orElseGet(() -> home.resolve(".aws").resolve(name));
+        }
     }
 }

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Sends requests to a bucket. A failure that a retry may fix is an {@link IOException}, and any other is a {@link
  * UserError}. No message quotes the server's own, which may repeat the session token.
  */
-final class S3Requests {
+record S3Requests(S3Client client, BucketCredentials credentials, S3Settings settings, Pace clock) {
     static final String CONDITIONAL_PUT = "conditional PUT";
     static final String NO_CONDITIONAL_WRITES = "so two processes could change the state at the same time."
             + " Use a server that supports it, or store the state in PostgreSQL.";
@@ -28,18 +28,6 @@ final class S3Requests {
     private static final Set<String> EXPIRED_CODES = Set.of("ExpiredToken", "TokenRefreshRequired");
     /** After {@code RequestTimeTooSkewed}, the SDK signs with the server's time. */
     private static final Set<String> TRANSIENT_CODES = Set.of("RequestTimeout", "RequestTimeTooSkewed");
-
-    private final S3Client client;
-    private final BucketCredentials credentials;
-    private final S3Settings settings;
-    private final Pace clock;
-
-    S3Requests(S3Client client, BucketCredentials credentials, S3Settings settings, Pace clock) {
-        this.client = client;
-        this.credentials = credentials;
-        this.settings = settings;
-        this.clock = clock;
-    }
 
     /** Sends a request and returns its result. */
     <T> T send(String method, Function<S3Client, T> request) throws IOException {

@@ -1,0 +1,112 @@
+package io.skep.drivers.generic;
+
+import static io.skep.drivers.support.DriverSchemas.BOOL;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.WHOLE;
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The settings of the generic driver, or of one of its {@code jump} blocks: how to connect to a machine over SSH. */
+record GenericSettings(
+        Optional<String> address,
+        Optional<String> host,
+        Optional<Long> port,
+        Optional<String> user,
+        Optional<String> key,
+        List<String> extraKeys,
+        Optional<Boolean> identitiesOnly,
+        Optional<String> certificate,
+        Optional<String> agent,
+        Optional<String> hostKey,
+        Optional<String> hostFingerprint,
+        @Default("~/.ssh/known_hosts") String knownHosts,
+        boolean legacyAlgorithms,
+        Optional<String> sshConfig,
+        List<Entries> jump) {
+    /** Maps Docker Machine's flags to the equivalent settings. */
+    private static final String MACHINE_FLAG_ALIASES = """
+            ip-address  address
+            ssh-port    port
+            ssh-user    user
+            ssh-key     key
+            """;
+
+    // Without a schema, because a host and a jump block each lack some of the fields.
+    private static final SpecReader<GenericSettings> READER = SpecReader.of(GenericSettings.class);
+
+    static GenericSettings of(Entries settings) {
+        return READER.read(settings);
+    }
+
+    int portOrDefault() {
+        return port.orElse(22L).intValue();
+    }
+
+    /** Returns the schema of a host's driver block. */
+    static Schema schema() {
+        List<Attribute> attributes = new ArrayList<>(List.of(
+                required("address", TEXT, "Name or IP address, or an alias in ssh_config.")
+                        .replacing(),
+                optional("port", WHOLE, "The SSH port. Default: 22."),
+                optional("user", TEXT, "The SSH user: root, or a user who may run sudo. Default: root.")));
+        attributes.addAll(keyAttributes());
+        attributes.addAll(List.of(
+                optional("sudo_password", TEXT, "The password for sudo, if it asks for one. Must be sensitive."),
+                optional(
+                        "legacy_algorithms",
+                        BOOL,
+                        "Whether SHA-1 and CBC are allowed, for very old machines. Default: false."),
+                optional(
+                        "ssh_config",
+                        TEXT,
+                        "An OpenSSH configuration, such as ~/.ssh/config, for the settings that are not given here.")));
+        return new Schema(attributes, List.of())
+                .withBlock("jump", false, true, jumpSchema())
+                .withAliases("generic-", MACHINE_FLAG_ALIASES);
+    }
+
+    private static Schema jumpSchema() {
+        List<Attribute> attributes = new ArrayList<>(List.of(
+                optional("host", new Type.Reference(Kinds.HOST), "A host of the topology to use as the jump host."),
+                optional("address", TEXT, "Name or IP address, as resolved by the previous jump host."),
+                defaulted("port", WHOLE, Values.number(22), "The SSH port."),
+                optional("user", TEXT, "The SSH user on the jump host. Default: the host's user.")));
+        attributes.addAll(keyAttributes());
+        attributes.add(optional("legacy_algorithms", BOOL, "Whether SHA-1 and CBC are allowed. Default: false."));
+        return new Schema(attributes, List.of());
+    }
+
+    private static List<Attribute> keyAttributes() {
+        return List.of(
+                optional("key", TEXT, "Private key file. Default: the SSH agent's keys, then ~/.ssh/id_*."),
+                optional("extra_keys", new Type.ListOf(TEXT, true), "More private key files, offered after key."),
+                optional(
+                        "identities_only",
+                        BOOL,
+                        "Whether the agent's other keys are withheld when key is set. Default: true, or false with ssh_config."),
+                optional("passphrase", TEXT, "Passphrase of the key file. Must be sensitive."),
+                optional("certificate", TEXT, "The key's OpenSSH certificate, such as id_ed25519-cert.pub."),
+                optional("agent", TEXT, "Socket of the SSH agent. Default: SSH_AUTH_SOCK."),
+                optional(
+                        "password", TEXT, "The user's password, for hosts that do not accept keys. Must be sensitive."),
+                optional("host_key", TEXT, "The public host key, such as ssh-ed25519 AAAA..."),
+                optional("host_fingerprint", TEXT, "The host key's fingerprint, such as SHA256:..."),
+                optional(
+                        "known_hosts",
+                        TEXT,
+                        "A file that lists the host key. Default: ~/.ssh/known_hosts, unless host_key or host_fingerprint is set."));
+    }
+}

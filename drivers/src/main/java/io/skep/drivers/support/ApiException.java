@@ -1,0 +1,36 @@
+package io.skep.drivers.support;
+
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.remote.RemoteException;
+
+/** Signals an error response or an unreadable response from a cloud's JSON API. */
+public final class ApiException extends RemoteException {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final String reason;
+
+    public ApiException(int status, String reason, String message) {
+        this(status, reason, message, HttpTransport.isTransient(status));
+    }
+
+    public ApiException(int status, String reason, String message, boolean retryable) {
+        super(message, retryable);
+        this.status = status;
+        this.reason = reason;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    /** Returns the cloud's error code or, if it has no codes, its message. Empty if it gave neither. */
+    public String reason() {
+        return reason;
+    }
+
+    /** Cuts a cloud's message to a length that fits into skep's own. */
+    public static String abbreviate(String line) {
+        return line.length() <= 200 ? line : line.substring(0, 200) + "...";
+    }
+}
