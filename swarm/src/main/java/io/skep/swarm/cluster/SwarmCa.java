@@ -104,7 +104,7 @@ final class SwarmCa {
                                     ? " is down. Bring it back online or remove it."
                                     : " are down. Bring them back online or remove them.")
                             + " Until then, the swarm trusts both the old and the new certificate",
-                    true,
+                    false, // Another attempt would only wait as long again.
                     timeout);
         }
     }

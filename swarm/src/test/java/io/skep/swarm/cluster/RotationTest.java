@@ -90,7 +90,9 @@ class RotationTest {
         List<Step> steps = swarm.steps(rotate("ca", "2"));
         fleet.engine("b").silence();
         assertThatThrownBy(() -> fleet.context.run(steps))
-                .isInstanceOf(RemoteException.class)
+                .isInstanceOfSatisfying(
+                        RemoteException.class,
+                        error -> assertThat(error.retryable()).isFalse())
                 .hasMessageContaining("b is down")
                 .hasMessageContaining("Bring it back");
 

@@ -15,6 +15,9 @@ import java.util.List;
 record RandomLab(long seed) implements TopologyShape.Platform {
 
     static final String DISK = "1g";
+    /** Every refresh inspects each image on each host, so the scenarios' ten tags share fewer images. */
+    static final int IMAGES = 3;
+
     static final int WEB_PORT = 8080;
     static final int DB_PORT = 5432;
 
@@ -73,9 +76,9 @@ record RandomLab(long seed) implements TopologyShape.Platform {
             archive "img" {
               file  = "img.tar"
               build = ["sh", "%s/examples/images/make-image.sh", "img.tar",
-                       join(",", [for tag in range(1, 11) : "img:${tag}"]), "busybox-static"]
+                       join(",", [for tag in range(1, %d) : "img:${tag}"]), "busybox-static"]
             }
-            """.formatted(name(), System.getProperty("skep.home"));
+            """.formatted(name(), System.getProperty("skep.home"), IMAGES + 1);
     }
 
     /** Only one image has the current engine, so another memory limit stands in for another image: both replace the host. */

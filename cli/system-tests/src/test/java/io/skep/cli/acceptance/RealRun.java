@@ -32,6 +32,7 @@ final class RealRun implements AutoCloseable {
 
     private static final int MAX_ATTEMPTS = 3;
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
+    private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
 
     /** The real fault for each of the simulated fleet's that has another name. */
@@ -79,7 +80,8 @@ final class RealRun implements AutoCloseable {
         log("> " + operation);
         switch (operation.verb()) {
             case "apply" -> {
-                shape = TopologyShape.parse(operation.argument());
+                shape = TopologyShape.parse(TAG.matcher(operation.argument())
+                        .replaceAll(tag -> Integer.toString(1 + Integer.parseInt(tag.group()) % RandomLab.IMAGES)));
                 Optional<Result> result = apply(operation);
                 faults.mend();
                 return result.isEmpty() || converge(result.get().exitCode() == 0);
