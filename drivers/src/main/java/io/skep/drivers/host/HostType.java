@@ -36,6 +36,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
@@ -200,7 +201,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         boolean simulated = copy.simulated();
         String driver = simulated ? "simulated" : "lab";
         SortedMap<String, Value> settings = new TreeMap<>();
-        if (Values.textOf(spec, "driver").filter(driver::equals).isPresent()) {
+        if (HostOutputs.of(spec).driver().equals(Optional.of(driver))) {
             settings.putAll(Values.entriesOf(spec, "settings").entries());
             if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
                 copy.note("Hosts have other addresses, and publish no ports on this machine.");

@@ -16,6 +16,7 @@ public final class Kinds {
     public static final String VOLUME = "volume";
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
+    public static final String IMAGE = "image";
     public static final String SERVICE = "service";
 
     private Kinds() {}

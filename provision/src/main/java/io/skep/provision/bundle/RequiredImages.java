@@ -3,6 +3,7 @@ package io.skep.provision.bundle;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
 public record RequiredImages(SortedSet<String> names, List<Address> withUnknownImage) {
 
     /** The resource kinds that run an image. */
-    static final Set<String> KINDS = Set.of("service", "legacy_swarm");
+    static final Set<String> KINDS = Set.of(Kinds.SERVICE, Kinds.LEGACY_SWARM);
 
     static final String IMAGE = "image";
 
@@ -52,7 +53,7 @@ public record RequiredImages(SortedSet<String> names, List<Address> withUnknownI
     /** Returns whether the value comes from an {@code image} block, whose image reaches the nodes without a bundle. */
     private static boolean isBuilt(Value image) {
         return OpaqueValues.origins(List.of(image)).stream()
-                .anyMatch(origin -> Address.parse(origin.resource()).kind().equals("image"));
+                .anyMatch(origin -> Address.parse(origin.resource()).is(Kinds.IMAGE));
     }
 
     /** Returns a copy that also includes the images given with {@code -image}. */

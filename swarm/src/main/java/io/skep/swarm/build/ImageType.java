@@ -55,7 +55,7 @@ import java.util.stream.Stream;
  * a change to the source is a change to the name that services use. {@link NodeImagesType} brings it to the nodes.
  */
 public final class ImageType implements ResourceType, Pinning, Diffing, Naming, Sequencing, Sandboxed, Rehearsable {
-    public static final String KIND = "image";
+    public static final String KIND = Kinds.IMAGE;
 
     private static final SpecReader<ArchiveSpec> ARCHIVE = SpecReader.of(ArchiveSpec.class);
 

@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
 public final class LegacyType implements ResourceType, Listing, Importing, Rehearsable {
 
     /** The resource kind in addresses. */
-    public static final String KIND = "legacy_swarm";
+    public static final String KIND = Kinds.LEGACY_SWARM;
 
     /** A host's {@code legacy_swarm} block. */
     public static final NestedBlockType BLOCK = new NestedBlockType() {

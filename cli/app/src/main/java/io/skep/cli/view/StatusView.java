@@ -12,7 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SubnetUsage;
@@ -77,7 +77,8 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
 
     private String describeEngine(Address host) {
         Address engine = host.engine();
-        String version = Values.textOf(cluster.refresh().context().outputs(engine), "version")
+        String version = EngineOutputs.of(cluster.refresh().context().outputs(engine))
+                .version()
                 .orElse("");
         if (cluster.state().resource(engine).isEmpty()
                 || cluster.isEngineUp(host)

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
@@ -105,7 +106,9 @@ final class ImageSupply {
 
     private List<String> existingArchives(Resource resource) {
         List<String> files = new ArrayList<>(
-                resource.address().is(Kinds.ENGINE) ? Values.textsOf(resource.spec(), "preload") : List.of());
+                resource.address().is(Kinds.ENGINE)
+                        ? EngineSpec.of(resource.spec()).preload()
+                        : List.of());
         if (files.removeIf(file -> !Files.isRegularFile(real.directory().resolve(file)))) {
             differences.add(
                     resource.address(),

@@ -5,28 +5,31 @@ import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Determines from a host's outputs which simulated machine they refer to. */
 public final class SimulatedEndpoint {
+
+    private record Keys(String hostKey, Optional<String> key) {}
+
+    private static final SpecReader<Keys> KEYS = SpecReader.of(Keys.class);
 
     private SimulatedEndpoint() {}
 
     /** Returns whether the outputs refer to a simulated host. */
     public static boolean isSimulated(Entries outputs) {
-        return Values.textOf(outputs, "host_key")
-                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY_PREFIX))
-                .isPresent();
+        return KEYS.read(outputs).hostKey().startsWith(SimulatedDriver.HOST_KEY_PREFIX);
     }
 
     static int machineNumber(Address host, Entries outputs) throws RemoteException {
-        return Values.textOf(outputs, "host_key")
-                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY_PREFIX))
-                .map(key -> Integer.parseInt(key.substring(SimulatedDriver.HOST_KEY_PREFIX.length())))
-                .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
+        if (!isSimulated(outputs)) {
+            throw new RemoteException(host + " has no address yet", true);
+        }
+        return Integer.parseInt(KEYS.read(outputs).hostKey().substring(SimulatedDriver.HOST_KEY_PREFIX.length()));
     }
 
     /**
@@ -37,7 +40,8 @@ public final class SimulatedEndpoint {
         if (authorizedKey.isEmpty()) {
             return;
         }
-        Path key = Values.textOf(outputs, "key")
+        Path key = KEYS.read(outputs)
+                .key()
                 .map(Path::of)
                 .orElseThrow(() -> new RemoteException(name + ": permission denied: no SSH key was offered", false));
         try {

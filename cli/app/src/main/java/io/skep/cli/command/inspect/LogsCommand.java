@@ -10,6 +10,7 @@ import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.logs.ServiceLogs;
 import java.io.PrintWriter;
@@ -66,7 +67,8 @@ public final class LogsCommand implements Callable<Integer> {
         Pace clock = session.skep().context().clock();
         Optional<Instant> start =
                 Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, clock.now()));
-        String name = service.startsWith("service.") ? ObjectNames.dockerName(Address.parse(service)) : service;
+        String name =
+                service.startsWith(Kinds.SERVICE + ".") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
         PrintWriter out = session.skep().context().out();
         PrintWriter err = session.skep().context().err();
