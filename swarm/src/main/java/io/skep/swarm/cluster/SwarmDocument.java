@@ -90,7 +90,6 @@ public final class SwarmDocument {
 
     /** Returns the swarm settings that a manager reports, under their attribute names in the topology. */
     static Entries observedValues(SwarmView cluster, RefreshTarget target) {
-
         Entries reference = target.spec();
         Entries requested = target.desired().orElse(reference);
         ObservedValues values = new ObservedValues();

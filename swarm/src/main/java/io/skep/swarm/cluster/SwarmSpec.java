@@ -29,7 +29,7 @@ import java.util.Optional;
 public record SwarmSpec(
         List<String> defaultAddrPool,
         @Default("24") long subnetSize,
-        @Default("4789") long dataPathPort,
+
         @Default("1") long heartbeatTick,
         @Default("10") long electionTick,
         Optional<Boolean> autolock,

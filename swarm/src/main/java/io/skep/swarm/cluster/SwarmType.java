@@ -254,17 +254,16 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
         if (initializedOn.isPresent() && retainedHost.isEmpty()) {
             steps.add(new DissolveSwarm(address));
         }
-        steps.add(new InitSwarm(address, firstHost, after, nodeSpec(context, firstHost)));
+        steps.add(new InitSwarm(
+                address,
+                firstHost,
+                after,
+                NodeAddresses.addressAttributes(context.spec(firstHost.node()).orElse(Entries.NONE))));
         if (retainedHost.isPresent()) {
             // The interrupted run may have initialized it with different settings.
             steps.add(new UpdateSwarm(address, after, Entries.NONE));
         }
         return steps;
-    }
-
-    private static Entries nodeSpec(PlanContext context, Address firstHost) {
-        Entries spec = context.spec(firstHost.node()).orElse(Entries.NONE);
-        return NodeAddresses.addressAttributes(spec);
     }
 
     @Override

@@ -54,8 +54,4 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
                     "observe",
                     new Type.Duration(),
                     "How long to monitor an upgraded node before draining the next one."));
-
-    public UpgradePolicy {
-        canary = List.copyOf(canary);
-    }
 }

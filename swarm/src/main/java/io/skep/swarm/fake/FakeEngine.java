@@ -5,9 +5,11 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.NodeIdentity;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -49,7 +52,7 @@ public final class FakeEngine implements Connection {
     private final FakeRoutes routes;
     private final boolean recordsRequests;
     private final FakeRegistry registry = new FakeRegistry();
-    private final FakeExecs execs = new FakeExecs();
+    private final Execs execs = new Execs();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, CommandResult> answers = new ConcurrentHashMap<>();
@@ -228,7 +231,7 @@ public final class FakeEngine implements Connection {
         execs.stub(args, exit, out, err);
     }
 
-    FakeExecs execs() {
+    Execs execs() {
         return execs;
     }
 
@@ -331,7 +334,7 @@ public final class FakeEngine implements Connection {
         if (silent) {
             throw new RemoteException(name + ": no route to host", true);
         }
-        return new FakeStream(routes, images, version);
+        return routes.open(version);
     }
 
     @Override
@@ -372,5 +375,57 @@ public final class FakeEngine implements Connection {
     @Override
     public void upload(Path file, String path) {
         throw new UnsupportedOperationException("the fake engine does not support uploads");
+    }
+
+    /**
+     * Simulates {@code docker exec} in the containers of one fake engine. Results are stubbed by command line.
+     *
+     * <p>Thread-safe.
+     */
+    static final class Execs {
+
+        private final Map<String, List<String>> argsByExecId = new ConcurrentHashMap<>();
+        private final Map<String, ExecResult> stubs = new ConcurrentHashMap<>();
+
+        private record ExecResult(int exit, String out, String err) {}
+
+        /** Stubs the exit code and output of a command. */
+        void stub(List<String> args, int exit, String out, String err) {
+            stubs.put(String.join(" ", args), new ExecResult(exit, out, err));
+        }
+
+        /**
+         * Handles an exec request.
+         *
+         * @param parts the path segments: {@code containers ID exec}, {@code exec ID start} or {@code exec ID json}
+         */
+        FakeResponse handle(String[] parts, JsonNode body) {
+            if (parts.length == 3 && parts[0].equals("containers") && parts[2].equals("exec")) {
+
+                String id = "exec" + (argsByExecId.size() + 1) + parts[1];
+                argsByExecId.put(id, ObservedValues.texts(body.path("Cmd")));
+                return FakeResponse.created(EngineJson.object().put("Id", id));
+            }
+            List<String> args = parts.length == 3 ? argsByExecId.get(parts[1]) : null;
+            if (args == null) {
+                return FakeResponse.notFound("exec instance");
+            }
+            ExecResult result = stubs.getOrDefault(
+                    String.join(" ", args),
+                    new ExecResult(127, "", "exec: \"" + args.getFirst() + "\": executable file not found in $PATH\n"));
+            return parts[2].equals("start")
+                    ? new FakeResponse(200, frames(result), StandardCharsets.ISO_8859_1, false)
+                    : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", result.exit()));
+        }
+
+        /** Encodes the output as stream frames. Standard output is split in the middle of a line, as real engines do. */
+        private static String frames(ExecResult result) {
+            String out = FakeLogs.toByteString(result.out());
+            int middle = out.length() / 2;
+            String frames = out.isEmpty()
+                    ? ""
+                    : FakeLogs.frame(1, out.substring(0, middle)) + FakeLogs.frame(1, out.substring(middle));
+            return result.err().isEmpty() ? frames : frames + FakeLogs.frame(2, FakeLogs.toByteString(result.err()));
+        }
     }
 }

@@ -4,6 +4,9 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,16 +32,16 @@ public final class FakeMember {
     private List<String> managers = List.of();
     private final List<String> natRules = new ArrayList<>();
     private final Runnable changeListener;
-    private final FakeLocalNetworks networks;
+    private final LocalNetworks networks;
 
     /** Creates an inactive member that notifies the listener after every change, so that it can be saved. */
     FakeMember(Consumer<FakeMember> changeListener) {
         this.changeListener = () -> changeListener.accept(this);
-        this.networks = new FakeLocalNetworks(this.changeListener);
+        this.networks = new LocalNetworks(this.changeListener);
     }
 
     /** Returns the engine's local networks, which remain after it leaves the swarm. */
-    FakeLocalNetworks networks() {
+    LocalNetworks networks() {
         return networks;
     }
 
@@ -196,9 +199,8 @@ public final class FakeMember {
         networks.restore(document.path("networks"));
         natRules.clear();
         document.path("rules").asString("").lines().forEach(natRules::add);
-        managers = document.path("managers").asString("").isEmpty()
-                ? List.of()
-                : List.of(document.path("managers").asString("").split(" ", -1));
+        String addresses = document.path("managers").asString("");
+        managers = addresses.isEmpty() ? List.of() : List.of(addresses.split(" ", -1));
     }
 
     /** Sets the node's state and the error message that the engine reports. */
@@ -227,5 +229,69 @@ public final class FakeMember {
         advertiseAddress = "";
         managers = List.of();
         setMembership("inactive", "", null);
+    }
+
+    /** Simulates the config-only networks that are local to one fake engine. Guarded by the lock of the engine's swarm. */
+    static final class LocalNetworks {
+
+        private static final String PATH_PREFIX = "/networks/";
+
+        private final TreeMap<String, ObjectNode> byName = new TreeMap<>();
+        private final Runnable changeListener;
+
+        LocalNetworks(Runnable changeListener) {
+            this.changeListener = changeListener;
+        }
+
+        /** Handles a network request. Returns empty if the swarm must handle the request instead. */
+        synchronized Optional<FakeResponse> handle(
+                String method, String path, Map<String, String> query, JsonNode body) {
+            if (method.equals("POST")) {
+                return body.path("ConfigOnly").asBoolean(false) ? Optional.of(create(body)) : Optional.empty();
+            }
+            boolean local = query.getOrDefault("scope", "").equals("local");
+            if (!path.startsWith(PATH_PREFIX)) {
+                return Optional.empty();
+            }
+            String nameOrId = path.substring(PATH_PREFIX.length());
+            Optional<ObjectNode> found = byName.values().stream()
+                    .filter(network -> network.path("Id").asString("").equals(nameOrId)
+                            || (local && network.path("Name").asString("").equals(nameOrId)))
+                    .findFirst();
+            if (found.isEmpty()) {
+                return local ? Optional.of(FakeResponse.notFound("network " + nameOrId)) : Optional.empty();
+            }
+            if (method.equals("DELETE")) {
+                byName.remove(found.get().path("Name").asString(""));
+                changeListener.run();
+                return Optional.of(FakeResponse.empty());
+            }
+            return Optional.of(FakeResponse.ok(found.get()));
+        }
+
+        private FakeResponse create(JsonNode body) {
+            String name = body.path("Name").asString("");
+            if (byName.containsKey(name)) {
+                return FakeResponse.error(409, "network with name " + name + " already exists");
+            }
+            ObjectNode network = (ObjectNode) body.deepCopy();
+            network.remove("CheckDuplicate");
+            network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
+            byName.put(name, network);
+            changeListener.run();
+            return FakeResponse.created(EngineJson.object().put("Id", "local-" + name));
+        }
+
+        /** Returns all networks as one JSON document for saving. */
+        synchronized ObjectNode toJson() {
+            ObjectNode document = EngineJson.object();
+            byName.forEach(document::set);
+            return document;
+        }
+
+        synchronized void restore(JsonNode document) {
+            byName.clear();
+            document.properties().forEach(entry -> byName.put(entry.getKey(), (ObjectNode) entry.getValue()));
+        }
     }
 }

@@ -150,11 +150,7 @@ final class FakeRaft {
 
     /** Returns whether a quorum of the managers is reachable. */
     boolean hasLeader() {
-        int reachable = 0;
-        for (String manager : managers) {
-            reachable += isReachable(manager) ? 1 : 0;
-        }
-        return reachable > managers.size() / 2;
+        return managers.stream().filter(this::isReachable).count() > managers.size() / 2;
     }
 
     /** Returns whether all managers have left the swarm. */

@@ -244,8 +244,7 @@ public final class FakeSwarm {
     /** Simulates the removal of an object outside skep. */
     public synchronized void removeByHand(String kind, String objectId) {
         store.remove(kind, objectId);
-        engines.remove(objectId);
-        raft.markDirty(objectId);
+        detach(objectId);
     }
 
     /**
@@ -338,8 +337,7 @@ public final class FakeSwarm {
     }
 
     synchronized FakeResponse handle(String method, String path, Map<String, String> query, JsonNode body) {
-        raft.refresh();
-        if (!raft.hasLeader()) {
+        if (!hasLeader()) {
             return FakeResponse.error(500, FakeRaft.NO_LEADER);
         }
         reconcile();

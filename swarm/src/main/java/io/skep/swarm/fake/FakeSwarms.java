@@ -47,12 +47,7 @@ public final class FakeSwarms {
             if (key.startsWith(SWARM_PREFIX) && segments.length == 2) {
                 String id = segments[1];
                 lastId = Math.max(lastId, Integer.parseInt(id.replaceAll("\\D", "")));
-                byId.put(
-                        id,
-                        newSwarm(
-                                id,
-                                (ObjectNode) EngineJson.parse(text),
-                                new FakeStore(saved, storage, SWARM_PREFIX + id)));
+                byId.put(id, newSwarm(id, (ObjectNode) EngineJson.parse(text), saved));
             }
         });
     }
@@ -71,8 +66,7 @@ public final class FakeSwarms {
 
     synchronized FakeSwarm initSwarm(ObjectNode init) {
         String id = "cluster" + ++lastId;
-        FakeSwarm swarm = newSwarm(id, init, new FakeStore(new TreeMap<>(), storage, SWARM_PREFIX + id))
-                .withIngress();
+        FakeSwarm swarm = newSwarm(id, init, new TreeMap<>()).withIngress();
         storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init));
         byId.put(id, swarm);
         return swarm;
@@ -88,13 +82,14 @@ public final class FakeSwarms {
                         objects.put(SWARM_PREFIX + key + "/" + object.getKey(), EngineJson.write(object.getValue())));
         objects.forEach((name, text) -> storage.put(name, () -> text));
         ObjectNode init = (ObjectNode) log.path("cluster").deepCopy();
-        FakeSwarm swarm = newSwarm(key, init, new FakeStore(objects, storage, SWARM_PREFIX + key));
+        FakeSwarm swarm = newSwarm(key, init, objects);
         storage.put(SWARM_PREFIX + key, () -> EngineJson.write(init));
         byId.put(key, swarm);
         return swarm;
     }
 
-    private FakeSwarm newSwarm(String id, ObjectNode init, FakeStore store) {
+    private FakeSwarm newSwarm(String id, ObjectNode init, SortedMap<String, String> objects) {
+        FakeStore store = new FakeStore(objects, storage, SWARM_PREFIX + id);
         return new FakeSwarm(id, init, store, () -> storage.put(SWARM_PREFIX + id, () -> EngineJson.write(init)));
     }
 

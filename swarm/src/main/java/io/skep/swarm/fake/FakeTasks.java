@@ -4,6 +4,12 @@ import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.Placement.Obstacle;
+import io.skep.swarm.service.placement.TaskSpread;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -107,7 +114,7 @@ final class FakeTasks {
         if (!awaitsNode(task)) {
             return true;
         }
-        FakeScheduler scheduler = new FakeScheduler(store, task);
+        Scheduler scheduler = new Scheduler(store, task);
         Optional<String> node = scheduler.choose(preferredNodeId);
         if (node.isPresent()) {
             setStatus(task.put("NodeID", node.get()), "ready", "");
@@ -335,6 +342,82 @@ final class FakeTasks {
         if (!status.equals(task.path("Status"))) {
             task.set("Status", status);
             store.save("tasks", task);
+        }
+    }
+
+    /**
+     * Chooses the node for one task. Like the swarm's scheduler, it prefers the node with the fewest tasks of the service,
+     * and then with the fewest tasks in all, within the emptiest group of each spread preference.
+     */
+    private static final class Scheduler {
+        private final FakeLoad load;
+        private final String serviceId;
+        private final int slot;
+        private final boolean preassigned;
+        private final Placement placement;
+        private final List<String> preferences;
+        private final List<ObjectNode> nodes;
+
+        /** Creates a scheduler for the nodes as they are now. The task of a global service is offered only its own node. */
+        Scheduler(FakeStore store, JsonNode task) {
+            JsonNode spec = serviceSpecOf(task);
+            this.load = store.load();
+            this.serviceId = serviceOf(task);
+            this.slot = slotOf(task);
+            this.preassigned = !nodeOf(task).isEmpty();
+            this.placement = Placement.of(spec);
+            this.preferences = TaskSpread.preferences(spec);
+            this.nodes =
+                    preassigned ? store.findById("nodes", nodeOf(task)).stream().toList() : store.list("nodes");
+        }
+
+        /** Returns the ID of the best node. Equally good nodes take turns by slot, so that runs repeat. */
+        Optional<String> choose(String preferredNodeId) {
+            List<ObjectNode> candidates = new ArrayList<>(nodes);
+            Collections.rotate(candidates, 1 - Math.max(1, slot));
+            candidates.removeIf(node -> obstacleOn(node).isPresent());
+            if (candidates.stream().anyMatch(node -> FakeStore.idOf(node).equals(preferredNodeId))) {
+                return Optional.of(preferredNodeId);
+            }
+            Comparator<ObjectNode> byLoad = Comparator.comparingLong(this::tasksOn)
+                    .thenComparingLong(node -> load.tasksOn(FakeStore.idOf(node)));
+            List<ObjectNode> scope = nodes;
+            for (String preference : preferences) {
+                Map<String, List<ObjectNode>> groups =
+                        scope.stream().collect(Collectors.groupingBy(node -> TaskSpread.groupOf(node, preference)));
+                Map<String, Long> counts = new HashMap<>();
+                groups.forEach((group, members) -> counts.put(
+                        group, members.stream().mapToLong(this::tasksOn).sum()));
+                String emptiest = candidates.stream()
+                        .map(node -> TaskSpread.groupOf(node, preference))
+                        .min(Comparator.comparingLong(group -> counts.getOrDefault(group, 0L)))
+                        .orElse("");
+                candidates.removeIf(
+                        node -> !TaskSpread.groupOf(node, preference).equals(emptiest));
+                scope = groups.getOrDefault(emptiest, List.of());
+            }
+            return candidates.stream().min(byLoad).map(FakeStore::idOf);
+        }
+
+        /** Returns the error of a task that none of the nodes can take. */
+        String explain() {
+            Map<Obstacle, Long> counts = new EnumMap<>(Obstacle.class);
+            nodes.stream()
+                    .flatMap(node -> obstacleOn(node).stream())
+                    .forEach(obstacle -> counts.merge(obstacle, 1L, Long::sum));
+            String reasons = counts.entrySet().stream()
+                    .sorted(Map.Entry.<Obstacle, Long>comparingByValue().reversed())
+                    .map(entry -> entry.getKey().explain(entry.getValue()))
+                    .collect(Collectors.joining("; "));
+            return preassigned ? reasons : "no suitable node (" + reasons + ")";
+        }
+
+        private Optional<Obstacle> obstacleOn(ObjectNode node) {
+            return placement.obstacleOn(node, load.heldOn(FakeStore.idOf(node)), tasksOn(node));
+        }
+
+        private long tasksOn(ObjectNode node) {
+            return load.tasksOn(FakeStore.idOf(node), serviceId);
         }
     }
 }

@@ -40,12 +40,7 @@ final class FakeVolumes {
         return switch (method) {
             case "GET" -> FakeResponse.ok(toApiJson(found.get()));
             case "DELETE" -> remove(id, found.get());
-            default ->
-                store.update(
-                        KIND,
-                        store.find(KIND, id).orElseThrow(),
-                        query,
-                        stored -> stored.set("Spec", body.path("Spec")));
+            default -> store.update(KIND, found.get(), query, stored -> stored.set("Spec", body.path("Spec")));
         };
     }
 

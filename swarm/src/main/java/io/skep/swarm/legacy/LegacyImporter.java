@@ -47,7 +47,9 @@ public final class LegacyImporter {
         if (containers.isEmpty()) {
             return new Observed.Absent();
         }
-        if (containers.stream().noneMatch(container -> hasNameOrId(container, importId))) {
+        if (containers.stream()
+                .noneMatch(
+                        container -> List.of(container.name(), container.id()).contains(importId))) {
             return new Observed.Foreign("the legacy swarm containers on the host are "
                     + containers.stream().map(LegacyContainer::name).toList());
         }
@@ -57,10 +59,6 @@ public final class LegacyImporter {
                 : type.read(
                         context,
                         new RefreshTarget(target.address(), target.desired(), Optional.empty(), outputs(containers)));
-    }
-
-    private static boolean hasNameOrId(LegacyContainer container, String importId) {
-        return container.name().equals(importId) || container.id().equals(importId);
     }
 
     private static Optional<String> describeDuplicates(List<LegacyContainer> containers) {

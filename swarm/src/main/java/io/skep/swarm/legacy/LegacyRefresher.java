@@ -103,33 +103,26 @@ final class LegacyRefresher {
                 .put(LegacySpec.IMAGE, Values.text(first.image()))
                 .put(LegacySpec.EXPERIMENTAL, Values.bool(first.arguments().experimental()))
                 .put(LegacySpec.ADVERTISE, spec.get(LegacySpec.ADVERTISE));
-        putManagerValues(values, Optional.ofNullable(owned.get(LegacyRole.MANAGER)), spec);
-        putAgentValues(values, Optional.ofNullable(owned.get(LegacyRole.AGENT)), spec);
+        // A role that has no container has no settings to observe. Report the spec's, so that they show no differences.
+        LegacyType.MANAGER_ATTRIBUTES.forEach(name -> values.put(name, spec.get(name)));
+        LegacyType.AGENT_ATTRIBUTES.forEach(name -> values.put(name, spec.get(name)));
+        owned.forEach((role, container) -> putRoleValues(values, role, container.arguments()));
         return values.put(
                         LegacySpec.RUNNING, Values.bool(owned.values().stream().allMatch(LegacyContainer::running)))
                 .put(LegacySpec.UNLIKE, Values.texts(findDifferences(first)))
                 .entries();
     }
 
-    private static void putManagerValues(ObservedValues values, Optional<LegacyContainer> manager, Entries spec) {
-        for (String name : List.of(LegacySpec.STRATEGY, LegacySpec.LISTEN, LegacySpec.OPTIONS, LegacySpec.TLS)) {
-            // A host without a manager has no manager settings to observe. Report the spec's values, so that they do
-            // not show as differences.
-            values.put(name, spec.get(name));
+    private static void putRoleValues(ObservedValues values, LegacyRole role, LegacyArguments arguments) {
+        if (role == LegacyRole.MANAGER) {
+            values.put(LegacySpec.STRATEGY, Values.text(arguments.strategy()))
+                    .put(LegacySpec.LISTEN, Values.text(arguments.listen()))
+                    .put(LegacySpec.OPTIONS, Values.texts(arguments.options()))
+                    .put(LegacySpec.TLS, Values.bool(arguments.tls()));
+        } else {
+            values.put(LegacySpec.JOIN_OPTIONS, Values.texts(arguments.options()))
+                    .put(LegacySpec.ENGINE_PORT, Values.number(arguments.port()));
         }
-        manager.map(LegacyContainer::arguments)
-                .ifPresent(arguments -> values.put(LegacySpec.STRATEGY, Values.text(arguments.strategy()))
-                        .put(LegacySpec.LISTEN, Values.text(arguments.listen()))
-                        .put(LegacySpec.OPTIONS, Values.texts(arguments.options()))
-                        .put(LegacySpec.TLS, Values.bool(arguments.tls())));
-    }
-
-    private static void putAgentValues(ObservedValues values, Optional<LegacyContainer> agent, Entries spec) {
-        values.put(LegacySpec.JOIN_OPTIONS, spec.get(LegacySpec.JOIN_OPTIONS))
-                .put(LegacySpec.ENGINE_PORT, spec.get(LegacySpec.ENGINE_PORT));
-        agent.map(LegacyContainer::arguments)
-                .ifPresent(arguments -> values.put(LegacySpec.JOIN_OPTIONS, Values.texts(arguments.options()))
-                        .put(LegacySpec.ENGINE_PORT, Values.number(arguments.port())));
     }
 
     private List<String> findDifferences(LegacyContainer first) throws RemoteException, InterruptedException {

@@ -66,9 +66,9 @@ public final class LegacyType implements ResourceType, Listing, Importing, Rehea
         }
     };
 
-    private static final Set<String> MANAGER_ATTRIBUTES =
+    static final Set<String> MANAGER_ATTRIBUTES =
             Set.of(LegacySpec.STRATEGY, LegacySpec.LISTEN, LegacySpec.OPTIONS, LegacySpec.TLS);
-    private static final Set<String> AGENT_ATTRIBUTES = Set.of(LegacySpec.JOIN_OPTIONS, LegacySpec.ENGINE_PORT);
+    static final Set<String> AGENT_ATTRIBUTES = Set.of(LegacySpec.JOIN_OPTIONS, LegacySpec.ENGINE_PORT);
 
     /**
      * Creates the resource for a host's {@code legacy_swarm} block.

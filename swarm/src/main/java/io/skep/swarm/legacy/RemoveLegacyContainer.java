@@ -42,9 +42,9 @@ public record RemoveLegacyContainer(
                 existing.get().foreignReason(role(), context.ownership(), context.outputs(address));
         if (foreignReason.isPresent()) {
             context.progress("Keeping " + existing.get().name() + " on " + engine.host() + ": " + foreignReason.get());
-            return Entries.NONE;
+        } else {
+            remove(engine, existing.get());
         }
-        remove(engine, existing.get());
         return Entries.NONE;
     }
 

@@ -29,7 +29,6 @@ public final class AdvertiseAddress {
      */
     public static String resolve(ReadContext context, Address host, Optional<String> configured)
             throws RemoteException, InterruptedException {
-
         if (configured.isPresent()) {
             return HostAddresses.isIpLiteral(configured.get())
                     ? configured.get()

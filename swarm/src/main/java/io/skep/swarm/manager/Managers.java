@@ -352,9 +352,8 @@ public final class Managers {
     }
 
     private static NavigableSet<Address> storedManagers(ReadContext context) {
-        TreeSet<Address> hosts = new TreeSet<>();
-        NodeOutputs.storedManagers(context).forEach(node -> hosts.add(node.host()));
-        return hosts;
+        return new TreeSet<>(
+                NodeOutputs.storedManagers(context).stream().map(Address::host).toList());
     }
 
     /**

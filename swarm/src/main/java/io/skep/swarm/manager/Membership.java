@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
  * @param state one of {@code inactive}, {@code pending}, {@code active}, {@code error} and {@code locked}
  * @param nodeId the node ID; empty if the engine is in no swarm
  * @param isManager whether the engine serves the swarm's control API
- * @param clusterId the swarm's ID; empty unless the engine is a manager
  * @param error the engine's error message; empty if there is none
  * @param managers the addresses of the managers that the engine last knew of, without ports
  * @param address the advertised address; empty if the engine is in no swarm
@@ -29,7 +28,6 @@ public record Membership(
         String state,
         String nodeId,
         boolean isManager,
-        String clusterId,
         String error,
         List<String> managers,
         String address,
@@ -50,7 +48,6 @@ public record Membership(
                 info.nodeState(),
                 info.nodeId(),
                 info.isManager(),
-                info.swarm().id(),
                 info.swarmError(),
                 info.managers().stream().map(Membership::withoutPort).toList(),
                 info.nodeAddress(),
@@ -72,11 +69,16 @@ public record Membership(
 
     /** Returns the membership of the same host after it has left the swarm. */
     public Membership afterLeaving() {
-        return new Membership(INACTIVE, "", false, "", "", List.of(), "", SwarmView.NONE);
+        return new Membership(INACTIVE, "", false, "", List.of(), "", SwarmView.NONE);
     }
 
     private static String withoutPort(String address) {
         return PORT.matcher(address).replaceFirst("");
+    }
+
+    /** Returns the swarm's ID; empty unless the engine is a manager that has a leader. */
+    public String clusterId() {
+        return cluster.id();
     }
 
     /** Returns the state for messages, followed by the engine's error if it reports one. */
@@ -111,7 +113,7 @@ public record Membership(
      * it is in.
      */
     public boolean isLeaderless() {
-        return isManager && clusterId.isEmpty();
+        return isManager && clusterId().isEmpty();
     }
 
     /** Returns whether the engine is a manager that has a leader and knows of no other manager. */

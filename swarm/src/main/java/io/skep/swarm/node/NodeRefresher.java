@@ -247,7 +247,6 @@ final class NodeRefresher {
 
     private static Observed observeForeign(ReadContext context, Address node, Membership membership)
             throws RemoteException, InterruptedException {
-
         return new Observed.Foreign(
                 node.label() + " is in a swarm that skep did not create (" + membership.describeState() + ")",
                 SwarmDirectory.stepsToLeave(context, node, membership));

@@ -72,7 +72,6 @@ public final class SwarmPreflight {
         for (JoinNode join : steps(JoinNode.class)) {
             Address host = join.address().host();
             Entries configured = NodeAddresses.addressAttributes(join.spec());
-
             if (!NodeSpec.of(configured).hasAddress()
                     || !(context.observed(host) instanceof Observed.Present)
                     || !(change(host) instanceof Change.NoOp)) {

@@ -134,7 +134,7 @@ public record BackupSource(
     public int download(ReadContext context, Path file, StateEncryption encryption)
             throws RemoteException, InterruptedException {
         byte[] archive = context.connectReadOnly(address.host())
-                .download(RecoveryOperations.backupArchivePath(dataRoot))
+                .download(RaftCommands.backupArchivePath(dataRoot))
                 .orElseThrow(
                         () -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
         BackupFile backup = new BackupFile(metadataFor(archive), archive);

@@ -8,7 +8,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.ForcedCluster;
@@ -124,13 +123,12 @@ public record ForceNewCluster(
      */
     private void requireNoOtherManagers(EngineApi engine, Membership before)
             throws RemoteException, InterruptedException {
-        for (NodeView entry : engine.nodes()) {
-            if (entry.isRaftMember() && !entry.id().equals(before.nodeId())) {
-                throw new RemoteException(
-                        "The swarm now has a leader and managers other than " + host.label()
-                                + ", so there is nothing to recover. Nothing was changed",
-                        false);
-            }
+        if (engine.nodes().stream()
+                .anyMatch(node -> node.isRaftMember() && !node.id().equals(before.nodeId()))) {
+            throw new RemoteException(
+                    "The swarm now has a leader and managers other than " + host.label()
+                            + ", so there is nothing to recover. Nothing was changed",
+                    false);
         }
     }
 }

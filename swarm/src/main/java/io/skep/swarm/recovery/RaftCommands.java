@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Builds the shell commands that operate on an engine's {@code swarm} directory, which holds the Raft log, certificates
  * and keys. Every command is safe to run twice, and leaves the engine running even if it fails.
  */
-final class RaftCommands {
+public final class RaftCommands {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -68,12 +68,12 @@ final class RaftCommands {
     private RaftCommands() {}
 
     /** Returns the path on the host where a backup archive stays until it is downloaded. */
-    static String backupArchivePath(String dataRoot) {
+    public static String backupArchivePath(String dataRoot) {
         return dataRoot + "/skep-backup.tar.gz";
     }
 
     /** Returns the path on the host where an uploaded archive stays until it is extracted. */
-    static String restoreArchivePath(String dataRoot) {
+    public static String restoreArchivePath(String dataRoot) {
         return dataRoot + "/skep-restore.tar.gz";
     }
 

@@ -82,17 +82,11 @@ public final class RecoveryOperations {
 
     private static Step forceNewCluster(State state, Address host, String nodeId, Entries nodeSpec) {
         return new ForceNewCluster(
-                Cluster.ADDRESS, host, nodeId, fixedSwarmSettings(state), NodeAddresses.addressAttributes(nodeSpec));
-    }
-
-    /** Returns the path under the engine's data root from which a backup archive is downloaded. */
-    public static String backupArchivePath(String dataRoot) {
-        return RaftCommands.backupArchivePath(dataRoot);
-    }
-
-    /** Returns the path under the engine's data root to which an archive is uploaded for a restore. */
-    public static String restoreArchivePath(String dataRoot) {
-        return RaftCommands.restoreArchivePath(dataRoot);
+                Cluster.ADDRESS,
+                host,
+                nodeId,
+                ForcedCluster.immutableSettings(storedSpec(state, Cluster.ADDRESS)),
+                NodeAddresses.addressAttributes(nodeSpec));
     }
 
     /** Returns the step types of these operations, keyed by the names that plans and journals store. */
@@ -118,10 +112,6 @@ public final class RecoveryOperations {
                 ExpelNode.class,
                 "ResetRestoredNode",
                 ResetRestoredNode.class);
-    }
-
-    private static Entries fixedSwarmSettings(State state) {
-        return ForcedCluster.immutableSettings(storedSpec(state, Cluster.ADDRESS));
     }
 
     private static String storedNodeId(State state, Address node) {

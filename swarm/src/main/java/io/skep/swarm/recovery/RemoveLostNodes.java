@@ -55,7 +55,6 @@ public record RemoveLostNodes(
         String ownNodeId = Membership.of(engine).nodeId();
         for (NodeView node : engine.nodes()) {
             String id = node.id();
-
             if (!id.equals(ownNodeId) && (scope.equals(ALL) || node.isManager())) {
                 engine.removeNode(id);
                 context.progress("Removed " + node.role() + " " + node.displayName() + " (" + id + ")");

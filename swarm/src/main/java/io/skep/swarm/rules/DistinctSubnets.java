@@ -68,12 +68,11 @@ public final class DistinctSubnets implements PlanCheck {
         for (NetworkSubnet candidate : networkSubnets) {
             for (Cidr pool : pools) {
                 if (candidate.explicit() && pool.overlaps(candidate.subnet())) {
-                    diagnostics.add(Diagnostic.error(
+                    diagnostics.add(Diagnostic.warning(
                                     "Subnet overlaps the default address pool",
                                     context.describe(candidate.network()) + " has the subnet " + candidate.subnet()
                                             + ", which overlaps the swarm's default_addr_pool " + pool
                                             + ". The swarm may allocate it to a network without a subnet first.")
-                            .asWarning()
                             .withHint("Use a subnet outside the pool, or omit the subnet."));
                 }
             }

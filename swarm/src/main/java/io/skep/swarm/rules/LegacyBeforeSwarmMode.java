@@ -67,16 +67,17 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
                     LegacySpec.of(context.spec(legacy).orElse(Entries.NONE)).tls();
             boolean engineHasTls = desiredEngine(context, legacy).tls() instanceof Entries;
             if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
-                diagnostics.add(Diagnostic.error(
-                                "Engine is not configured for remote access",
-                                legacy
-                                        + context.location(legacy)
-                                                .map(location -> " (" + location + ")")
-                                                .orElse("") + " joins a legacy swarm, but " + legacy.engine()
-                                        + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
-                        .withHint(
-                                "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.")
-                        .asWarning());
+                diagnostics.add(
+                        Diagnostic.warning(
+                                        "Engine is not configured for remote access",
+                                        legacy
+                                                + context.location(legacy)
+                                                        .map(location -> " (" + location + ")")
+                                                        .orElse("")
+                                                + " joins a legacy swarm, but " + legacy.engine()
+                                                + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
+                                .withHint(
+                                        "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep."));
             }
         }
         return diagnostics;

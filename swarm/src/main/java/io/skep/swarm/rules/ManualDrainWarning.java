@@ -29,12 +29,11 @@ public final class ManualDrainWarning implements PlanCheck {
                     changesAvailability && context.observed(node) instanceof Observed.Present observed
                             ? ManualDrain.drainedAt(observed.outputs())
                             : Optional.empty();
-            drainedAt.ifPresent(timestamp -> warnings.add(Diagnostic.error(
+            drainedAt.ifPresent(timestamp -> warnings.add(Diagnostic.warning(
                             "Manual drain will be reverted",
                             context.describe(node) + " was drained by `skep drain` at " + timestamp
                                     + ". This plan makes it accept tasks again.")
-                    .withHint("To keep the node drained, set availability = \"drain\" in its `swarm` block.")
-                    .asWarning()));
+                    .withHint("To keep the node drained, set availability = \"drain\" in its `swarm` block.")));
         }
         return warnings;
     }

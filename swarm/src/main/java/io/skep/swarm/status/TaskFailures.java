@@ -32,7 +32,6 @@ public record TaskFailures(int count, String lastError) {
      * @param tasks all tasks of the service, including its history
      */
     static TaskFailures of(List<SwarmTask> tasks, Instant now) {
-
         List<SwarmTask> failed = bySlot(tasks).stream()
                 .flatMap(slot -> unrecoveredFailures(slot, now).stream())
                 .sorted(Comparator.comparing(TaskFailures::endTime))

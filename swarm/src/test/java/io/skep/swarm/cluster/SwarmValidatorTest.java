@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.SwarmBlock.SwarmValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.recovery.SurvivingManagers.RaftPosition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

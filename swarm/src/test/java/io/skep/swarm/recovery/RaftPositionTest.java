@@ -6,6 +6,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.manager.LeaderlessSwarm;
+import io.skep.swarm.recovery.SurvivingManagers.RaftPosition;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

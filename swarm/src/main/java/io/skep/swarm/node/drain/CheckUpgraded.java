@@ -105,7 +105,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             return Optional.of(
                     "no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
-        for (ReplicaStatus service : ReplicaWaiter.readStatuses(context)) {
+        for (ReplicaStatus service : Managers.executeOnce(context, manager -> ReplicaStatus.of(manager, context))) {
             if (service.isDegraded()
                     && !wasDegraded(snapshot, service.id())
                     && !hasRunOutOfNodes(context, id, service)) {

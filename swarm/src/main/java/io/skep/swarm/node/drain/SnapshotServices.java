@@ -40,14 +40,11 @@ public record SnapshotServices(Address address) implements ClusterStep {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Optional<String> id = NodeDocument.storedId(context, address);
-        if (id.isEmpty() || Managers.hasNoSwarm(context)) {
-            return Entries.NONE;
-        }
-        Optional<NodeView> entry = Managers.execute(context, manager -> manager.findNode(id.get()));
+        Optional<NodeView> entry = NodeDocument.findEntry(context, address);
         if (entry.isEmpty()) {
             return Entries.NONE;
         }
+        String id = entry.get().id();
         String availability = entry.get().availability();
         boolean leftDrained = !availability.equals("active")
                 && PreDrainSnapshot.fromOutputs(context.outputs(address))
@@ -64,10 +61,10 @@ public record SnapshotServices(Address address) implements ClusterStep {
                 .forEach(service -> context.progress(
                         "warning: service " + service.describe() + " even before " + address.label() + " is drained"));
         return PreDrainSnapshot.of(
-                        id.get(),
+                        id,
                         availability,
                         services,
-                        degradedServicesOn(context, id.get()),
+                        degradedServicesOn(context, id),
                         OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED)
                 .outputs();
     }

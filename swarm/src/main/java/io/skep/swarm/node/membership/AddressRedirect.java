@@ -21,8 +21,12 @@ final class AddressRedirect {
 
     /** Adds the rule unless it already exists. */
     static void add(Connection host, StaleAddress stale) throws RemoteException, InterruptedException {
-        if (!host.query(ruleCommand("-C", stale, false)).isSuccess()) {
-            requireAdded(host.run(ruleCommand("-I", stale, true)).isSuccess(), stale);
+        if (!host.query(ruleCommand("-C", stale, false)).isSuccess()
+                && !host.run(ruleCommand("-I", stale, true)).isSuccess()) {
+            throw new RemoteException(
+                    "iptables could not redirect " + stale.advertised() + " to the manager's current address "
+                            + stale.current() + ". The host cannot join without this redirect",
+                    false);
         }
     }
 
@@ -91,14 +95,5 @@ final class AddressRedirect {
     private static Command command(List<String> args, boolean mutating) {
         String[] argv = args.toArray(String[]::new);
         return mutating ? Command.mutating(argv) : Command.readOnly(argv);
-    }
-
-    private static void requireAdded(boolean added, StaleAddress stale) throws RemoteException {
-        if (!added) {
-            throw new RemoteException(
-                    "iptables could not redirect " + stale.advertised() + " to the manager's current address "
-                            + stale.current() + ". The host cannot join without this redirect",
-                    false);
-        }
     }
 }

@@ -5,9 +5,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.FormerMember;
@@ -19,11 +21,15 @@ import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.manager.SwarmDirectory;
+import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Joins a host to the swarm unless it is already a member. The join token is fetched from a manager and used only in
@@ -82,7 +88,6 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     }
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
-
         NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
         String availability = NodeSpec.of(context.resolve(spec)).availability();
         JoinParameters parameters =
@@ -124,7 +129,6 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             context.progress("The managers no longer know " + address.label() + ". The host will leave and rejoin");
             return false;
         }
-
         String problem = known ? "the host's swarm membership is broken" : "the host is in another swarm";
         throw new RemoteException(engine.host() + ": " + problem + " (" + membership.describeState() + ")", false)
                 .advising(SwarmDirectory.stepsToLeave(context, address, membership));
@@ -153,5 +157,66 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                     false);
         }
         return Optional.of(membership.nodeId()).filter(id -> membership.isActive() && !id.isEmpty());
+    }
+
+    /**
+     * What a host needs to join the swarm: a join token whose CA digest has been verified, and the managers' addresses. The
+     * token is fetched just before it is used. It is never stored, and {@code toString} does not reveal it.
+     */
+    private record JoinParameters(String token, List<String> managers) {
+        private static final Pattern TOKEN = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
+
+        JoinParameters {
+            managers = List.copyOf(managers);
+        }
+
+        /** Fetches the join token for a role from a manager, and verifies that it belongs to the swarm in the state. */
+        static JoinParameters fetch(ApplyContext context, boolean asManager)
+                throws RemoteException, InterruptedException {
+            return Managers.execute(context, manager -> readFrom(manager, context, asManager));
+        }
+
+        private static JoinParameters readFrom(EngineApi manager, ApplyContext context, boolean asManager)
+                throws RemoteException, InterruptedException {
+            Matcher token = TOKEN.matcher(manager.swarm().joinToken(asManager));
+            if (!token.matches()) {
+                throw new RemoteException(manager.host() + ": the manager returned an invalid join token", false);
+            }
+            verifyCa(manager, context, token.group(1));
+            return new JoinParameters(
+                    token.group(),
+                    manager.managerNodes().stream()
+                            .filter(NodeView::isReachable)
+                            .map(NodeView::raftAddress)
+                            .toList());
+        }
+
+        private static void verifyCa(EngineApi manager, ApplyContext context, String digest)
+                throws RemoteException, InterruptedException {
+            Membership membership = Membership.ofManager(manager);
+            String root = membership.cluster().trustRoot();
+            String expected = SwarmOutputs.stored(context).caDigest().orElseGet(() -> Cluster.digest(root));
+            if (!digest.equals(expected) || !Cluster.digest(root).equals(expected)) {
+                throw new RemoteException(
+                        manager.host() + ": the join token belongs to another certificate authority (" + digest
+                                + ") than the swarm's (" + expected
+                                + "). The CA may have just been rotated. The next plan reads the new one",
+                        false);
+            }
+        }
+
+        /** Returns the body of {@code POST /swarm/join}. */
+        ObjectNode joinRequest(NodeAddresses addresses, String availability) {
+            ObjectNode document = addresses.toRequestBody();
+            DocumentWriter.putList(document, "RemoteAddrs", managers);
+            document.put("JoinToken", token);
+            document.put("Availability", availability);
+            return document;
+        }
+
+        @Override
+        public String toString() {
+            return "join parameters for managers " + managers;
+        }
     }
 }

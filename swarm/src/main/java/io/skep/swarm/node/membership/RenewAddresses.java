@@ -20,7 +20,6 @@ import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Demotes and promotes each manager that advertises a stale address, so that it advertises its current one, and then
@@ -68,20 +67,24 @@ public record RenewAddresses(Address address) implements Step {
         EngineApi staleManager = HostEngines.api(context, stale.node());
         String standInId = NodeDocument.requiredId(context, address);
         String id = NodeDocument.requiredId(context, stale.node());
-        boolean promoteStandIn = !staleManager.node(standInId).isManager();
-        if (promoteStandIn) {
+        if (!staleManager.node(standInId).isManager()) {
             staleManager.setNodeRole(standInId, NodeSpec.MANAGER);
-            awaitRoleChange(context, address, () -> nodeIfMatches(staleManager, standInId, NodeView::isReachable));
+            awaitRoleChange(
+                    context,
+                    address,
+                    () -> Optional.of(staleManager.node(standInId)).filter(NodeView::isReachable));
         }
         requireQuorum(standIn, stale, id);
         standIn.setNodeRole(id, NodeSpec.WORKER);
-        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, entry -> !entry.isRaftMember()));
+        awaitRoleChange(
+                context, stale.node(), () -> Optional.of(standIn.node(id)).filter(entry -> !entry.isRaftMember()));
         awaitRoleChange(
                 context,
                 stale.node(),
                 () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.isManager()));
         standIn.setNodeRole(id, NodeSpec.MANAGER);
-        awaitRoleChange(context, stale.node(), () -> nodeIfMatches(standIn, id, NodeView::isReachable));
+        awaitRoleChange(
+                context, stale.node(), () -> Optional.of(standIn.node(id)).filter(NodeView::isReachable));
     }
 
     private void demoteStandIn(ApplyContext context) throws RemoteException, InterruptedException {
@@ -96,7 +99,7 @@ public record RenewAddresses(Address address) implements Step {
                 context,
                 address,
                 () -> Managers.executeOnce(
-                        context, manager -> nodeIfMatches(manager, id, entry -> !entry.isRaftMember())));
+                        context, manager -> Optional.of(manager.node(id)).filter(entry -> !entry.isRaftMember())));
     }
 
     private static void requireQuorum(EngineApi standIn, StaleAddress stale, String id)
@@ -107,11 +110,6 @@ public record RenewAddresses(Address address) implements Step {
                             + " to update its address: the other managers have no quorum without it. Bring them back online first",
                     false);
         }
-    }
-
-    private static Optional<NodeView> nodeIfMatches(EngineApi manager, String id, Predicate<NodeView> condition)
-            throws RemoteException, InterruptedException {
-        return Optional.of(manager.node(id)).filter(condition);
     }
 
     private static <T> void awaitRoleChange(

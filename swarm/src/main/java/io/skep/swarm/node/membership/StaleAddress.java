@@ -42,10 +42,8 @@ public record StaleAddress(Address node, String advertised, String port, String 
 
     /** Returns the stale addresses of all managers in the state that respond. */
     static List<StaleAddress> findAll(ApplyContext context) throws RemoteException, InterruptedException {
-
         List<StaleAddress> found = new ArrayList<>();
         for (NodeView entry : Managers.execute(context, EngineApi::managerNodes)) {
-
             if (!host(entry.raftAddress()).equals(entry.address())) {
                 checkManager(context, entry).ifPresent(found::add);
             }
@@ -55,7 +53,6 @@ public record StaleAddress(Address node, String advertised, String port, String 
 
     private static Optional<StaleAddress> checkManager(ApplyContext context, NodeView entry)
             throws RemoteException, InterruptedException {
-
         for (Map.Entry<Address, Entries> node : context.outputs(Kinds.NODE).entrySet()) {
             if (NodeOutputs.of(node.getValue()).hasId(entry.id())) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));

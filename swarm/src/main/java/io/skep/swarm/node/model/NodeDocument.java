@@ -50,7 +50,6 @@ public final class NodeDocument {
 
     /** Returns the node's attributes under their names in the spec. */
     public static Entries observedValues(NodeView entry, boolean joined, boolean locked, RefreshTarget target) {
-
         Entries reference = target.spec();
         ObservedValues values = settings(entry);
         if (locked
@@ -95,6 +94,15 @@ public final class NodeDocument {
                 .put("address", Values.text(address))
                 .put("hostname", text(entry.hostname()))
                 .entries();
+    }
+
+    /** Returns the managers' entry for a node in the state, or empty if the node or its swarm no longer exists. */
+    public static Optional<NodeView> findEntry(ApplyContext context, Address node)
+            throws RemoteException, InterruptedException {
+        Optional<String> id = storedId(context, node);
+        return id.isEmpty() || Managers.hasNoSwarm(context)
+                ? Optional.empty()
+                : Managers.execute(context, manager -> manager.findNode(id.get()));
     }
 
     /** Returns the node's outputs once the managers report it as ready and, if it is a manager, as reachable. */

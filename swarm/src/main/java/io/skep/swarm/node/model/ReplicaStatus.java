@@ -50,7 +50,6 @@ public record ReplicaStatus(
 
     private static ReplicaStatus of(SwarmService service, long replicas, List<SwarmTask> tasks, ReadContext context) {
         String id = service.id();
-
         SortedMap<String, Long> surges = new TreeMap<>();
         service.labels().properties().stream()
                 .filter(label -> label.getKey().startsWith(OwnerLabels.SURGE_PREFIX))
@@ -66,7 +65,6 @@ public record ReplicaStatus(
             if (!task.shouldRun()) {
                 continue;
             }
-
             if (task.isRunning()) {
                 String node = task.nodeId();
                 running.merge(node, 1L, Long::sum);

@@ -13,6 +13,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupSource;
+import io.skep.swarm.recovery.RaftCommands;
 import io.skep.swarm.recovery.RecoveryOperations;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     }
 
     private static String leftoverArchiveWarning(BackupSource source) {
-        return "The archive " + RecoveryOperations.backupArchivePath(source.dataRoot()) + " may still be on "
+        return "The archive " + RaftCommands.backupArchivePath(source.dataRoot()) + " may still be on "
                 + source.address().label()
                 + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
     }

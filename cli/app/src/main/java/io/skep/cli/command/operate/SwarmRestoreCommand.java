@@ -17,6 +17,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupMetadata;
+import io.skep.swarm.recovery.RaftCommands;
 import io.skep.swarm.recovery.RecoveryOperations;
 import io.skep.swarm.recovery.RestoreTarget;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                         .upload(
                                 destination.host(),
                                 backup.archive(),
-                                RecoveryOperations.restoreArchivePath(destination.dataRoot()));
+                                RaftCommands.restoreArchivePath(destination.dataRoot()));
             }
             Entries nodeSpec = loaded.topology()
                     .map(topology -> topology.resources().get(destination.host().node()))
@@ -105,7 +106,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                         + session.skep().invocation() + " apply` to join the other nodes.");
             }
             failure.ifPresent(_ -> runner.print("The archive "
-                    + RecoveryOperations.restoreArchivePath(destination.dataRoot()) + " stays on "
+                    + RaftCommands.restoreArchivePath(destination.dataRoot()) + " stays on "
                     + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
