@@ -49,18 +49,18 @@ public interface Driver {
      * the host was removed outside skep. They include shared resources that no other host uses. {@code create} reuses
      * them and {@code destroy} removes them. Read-only.
      */
-    default Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return Optional.empty();
+    default Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        return overrides("remains", Site.class, HostTag.class) ? remains(site, tag) : Optional.empty();
     }
 
     /**
      * Lists every host tagged with the site's topology name, of any lineage, so that a lost state can be rebuilt.
      * Read-only; the site has no settings. Returns an empty list if the driver cannot list its hosts. If one of several
-     * locations (regions, clouds) cannot be queried, the driver reports the reason through {@link Site#say} and returns
+     * locations (regions, clouds) cannot be queried, the driver reports the reason through {@link Site#progress} and returns
      * the hosts of the other locations.
      */
-    default List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        return List.of();
+    default List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
+        return overrides("ours", Site.class) ? ours(site) : List.of();
     }
 
     /**
@@ -106,15 +106,17 @@ public interface Driver {
     }
 
     /** Returns the reason why a host cannot move to another resource address, or empty if it can. */
-    default Optional<String> bound() {
-        return Optional.of("the " + name() + " driver identifies the host by its resource address");
+    default Optional<String> moveRestriction() {
+        return overrides("bound")
+                ? bound()
+                : Optional.of("the " + name() + " driver identifies the host by its resource address");
     }
 
     /**
      * Returns the maximum number of hosts that this driver creates concurrently, regardless of {@code -parallelism}.
      */
-    default int atOnce() {
-        return Integer.MAX_VALUE;
+    default int maxConcurrentCreates() {
+        return overrides("atOnce") ? atOnce() : Integer.MAX_VALUE;
     }
 
     /**
@@ -171,5 +173,39 @@ public interface Driver {
      */
     default List<String> problems(Entries settings) {
         return List.of();
+    }
+
+    /** The former name of {@link #leftovers}. */
+    default Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        return overrides("leftovers", Site.class, HostTag.class) ? leftovers(site, tag) : Optional.empty();
+    }
+
+    /** The former name of {@link #listHosts}. */
+    default List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+        return overrides("listHosts", Site.class) ? listHosts(site) : List.of();
+    }
+
+    /** The former name of {@link #moveRestriction}. */
+    default Optional<String> bound() {
+        return overrides("moveRestriction")
+                ? moveRestriction()
+                : Optional.of("the " + name() + " driver identifies the host by its resource address");
+    }
+
+    /** The former name of {@link #maxConcurrentCreates}. */
+    default int atOnce() {
+        return overrides("maxConcurrentCreates") ? maxConcurrentCreates() : Integer.MAX_VALUE;
+    }
+
+    /**
+     * Returns whether this driver implements a method itself. A method with two names has two defaults, each of which
+     * calls the other name only if it is implemented, so a driver and its caller may each use either.
+     */
+    private boolean overrides(String method, Class<?>... parameters) {
+        try {
+            return getClass().getMethod(method, parameters).getDeclaringClass() != Driver.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -18,6 +18,11 @@ public final class ForeignHost extends UserError {
     }
 
     /** Returns the message. */
+    public String reason() {
+        return reason;
+    }
+
+    /** The former name of {@link #reason}. */
     public String why() {
         return reason;
     }

@@ -26,7 +26,7 @@ public final class LoginKey {
 
     /** Refers to the given driver's key pair for the site's topology. */
     public LoginKey(Site site, String driverName) {
-        this.dataDirectory = site.ownFolder();
+        this.dataDirectory = site.dataDirectory();
         this.directory = dataDirectory.resolve(GeneratedKeys.SSH);
         this.driverName = driverName;
     }
@@ -80,7 +80,7 @@ public final class LoginKey {
 
     private void generate() throws IOException {
         Files.createDirectories(directory);
-        SshKey key = SshKey.make("skep-" + driverName);
+        SshKey key = SshKey.generate("skep-" + driverName);
         // Write the private key last, so that its presence means that the pair is complete.
         AtomicFile.write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
         AtomicFile.write(file(), key.privateFile());

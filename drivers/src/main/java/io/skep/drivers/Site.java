@@ -14,14 +14,15 @@ import java.util.function.Consumer;
  * The context of a driver call: the topology, its directories and the host's settings.
  *
  * @param owner the topology's name and lineage
- * @param folder the topology's directory, against which relative paths in settings are resolved
- * @param ownFolder skep's data directory for this topology, which holds keys
+ * @param directory the topology's directory, against which relative paths in settings are resolved
+ * @param dataDirectory skep's data directory for this topology, which holds keys
  * @param settings the host's settings. During a refresh they come from the state, or from the configuration if the host
  *     is not in the state. During creation they come from the configuration, with secrets resolved unless the host is
  *     only adopted.
- * @param lines receives progress messages for the user, which must not contain secrets
+ * @param progressListener receives progress messages for the user, which must not contain secrets
  */
-public record Site(Ownership owner, Path folder, Path ownFolder, Entries settings, Consumer<String> lines) {
+public record Site(
+        Ownership owner, Path directory, Path dataDirectory, Entries settings, Consumer<String> progressListener) {
 
     /** Returns a site for read-only calls. */
     public static Site of(ReadContext context, Entries settings) {
@@ -49,8 +50,8 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
     }
 
     /** Shows a progress message to the user. */
-    public void say(String line) {
-        lines.accept(line);
+    public void progress(String line) {
+        progressListener.accept(line);
     }
 
     /**
@@ -58,7 +59,7 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
      * topology's directory.
      */
     public Path path(String path) {
-        return new LocalPaths(folder).resolve(path);
+        return new LocalPaths(directory).resolve(path);
     }
 
     /**
@@ -75,5 +76,25 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
      */
     public static Site of(World context, Entries settings) {
         return of((ApplyContext) context, settings);
+    }
+
+    /** The former name of {@link #progress}. */
+    public void say(String line) {
+        progress(line);
+    }
+
+    /** The former name of {@link #directory}. */
+    public Path folder() {
+        return directory;
+    }
+
+    /** The former name of {@link #dataDirectory}. */
+    public Path ownFolder() {
+        return dataDirectory;
+    }
+
+    /** The former name of {@link #progressListener}. */
+    public Consumer<String> lines() {
+        return progressListener;
     }
 }

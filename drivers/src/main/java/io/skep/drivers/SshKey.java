@@ -39,7 +39,7 @@ public final class SshKey {
     }
 
     /** Generates a new key pair. */
-    public static SshKey make(String comment) {
+    public static SshKey generate(String comment) {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
             byte[] seed = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
@@ -144,5 +144,10 @@ public final class SshKey {
             throw new UncheckedIOException(e);
         }
         return buffer.toByteArray();
+    }
+
+    /** The former name of {@link #generate}. */
+    public static SshKey make(String comment) {
+        return generate(comment);
     }
 }

@@ -27,7 +27,7 @@ class KeysTest {
 
     @Test
     void a_key_pair_uses_the_openssh_format() {
-        SshKey key = SshKey.make("alpha");
+        SshKey key = SshKey.generate("alpha");
         String[] line = key.publicLine().split(" ", -1);
         byte[] blob = Base64.getDecoder().decode(line[1]);
         assertThat(line).startsWith("ssh-ed25519").endsWith("alpha");
@@ -45,7 +45,8 @@ class KeysTest {
 
     @Test
     void generates_a_different_key_pair_each_time() {
-        assertThat(SshKey.make("a").publicLine()).isNotEqualTo(SshKey.make("a").publicLine());
+        assertThat(SshKey.generate("a").publicLine())
+                .isNotEqualTo(SshKey.generate("a").publicLine());
     }
 
     @Test
@@ -63,7 +64,7 @@ class KeysTest {
 
     @Test
     void user_data_sets_the_hostname_host_key_and_authorized_key() {
-        SshKey hostKey = SshKey.make("alpha");
+        SshKey hostKey = SshKey.generate("alpha");
 
         String userData = new CloudInit("alpha", "skep", hostKey, "ssh-ed25519 AAAA skep-aws").userData();
 
@@ -77,7 +78,7 @@ class KeysTest {
 
     @Test
     void extra_user_data_becomes_a_separate_mime_part() {
-        CloudInit cloudInit = new CloudInit("alpha", "skep", SshKey.make("alpha"), "ssh-ed25519 AAAA skep-aws");
+        CloudInit cloudInit = new CloudInit("alpha", "skep", SshKey.generate("alpha"), "ssh-ed25519 AAAA skep-aws");
 
         String userData = cloudInit.userData("#!/bin/sh\ntouch /done\n");
 
@@ -93,7 +94,7 @@ class KeysTest {
         String script = "#!/bin/sh\r\necho 'Grüße, 5 €, 🐝' > /done";
 
         String userData =
-                new CloudInit("alpha", "skep", SshKey.make("alpha"), "ssh-ed25519 AAAA jürgen").userData(script);
+                new CloudInit("alpha", "skep", SshKey.generate("alpha"), "ssh-ed25519 AAAA jürgen").userData(script);
 
         assertThat(userData).matches("\\p{ASCII}*");
         String body =

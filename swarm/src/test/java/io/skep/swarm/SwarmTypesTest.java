@@ -52,7 +52,7 @@ class SwarmTypesTest {
     void every_attribute_has_a_description() {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE)) {
             assertThat(type.schema().attributes())
-                    .extracting(Attribute::meaning)
+                    .extracting(Attribute::description)
                     .allMatch(text -> text.endsWith("."));
         }
     }
@@ -61,7 +61,7 @@ class SwarmTypesTest {
     void service_schema_has_the_expected_defaults_and_blocks() {
         ResourceType service =
                 SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE).getLast();
-        assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.otherwise()))
+        assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.defaultValue()))
                 .contains(
                         "image=Nothing[]",
                         "replicas=1",

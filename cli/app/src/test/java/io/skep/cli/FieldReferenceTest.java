@@ -81,7 +81,7 @@ class FieldReferenceTest {
                             defaultText,
                             field.since().orElse(""),
                             field.replaces() ? "replaces" : "in place",
-                            field.meaning()))
+                            field.description()))
                     .append(" |\n");
         }
     }

@@ -100,11 +100,11 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("testedExamples")
     void the_tests_of_an_example_pass(Path example) {
-        SimulatedSkep.Left left = new SimulatedSkep(example, new FakePace()).type("test");
+        SimulatedSkep.RunResult result = new SimulatedSkep(example, new FakePace()).run("test");
 
-        assertThat(left.err()).isEmpty();
-        assertThat(left.out()).contains("Success!");
-        assertThat(left.exit()).isZero();
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("Success!");
+        assertThat(result.exit()).isZero();
     }
 
     private static Plan planFromEmptyState(Path example) {

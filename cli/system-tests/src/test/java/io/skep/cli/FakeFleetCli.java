@@ -127,8 +127,8 @@ final class FakeFleetCli {
 
     private final class FleetConnections implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) {
-            return fleet.look(host, outputs);
+        public Looking connectReadOnly(Address host, Entries outputs) {
+            return fleet.connectReadOnly(host, outputs);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ class InvalidTopologyTest {
             String description, String file, String text, List<String> expectedMessages) throws IOException {
         Files.writeString(directory.resolve(file), text);
 
-        Left apply = new SimulatedSkep(directory, new FakePace()).type("apply", "-auto-approve");
+        RunResult apply = new SimulatedSkep(directory, new FakePace()).run("apply", "-auto-approve");
 
         assertThat(apply.exit()).as(apply.err()).isEqualTo(1);
         assertThat(apply.err()).as(description).contains(expectedMessages);

@@ -29,7 +29,7 @@ class SchemaCommandTest {
 
     private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
     private static final String TEXT =
-            new SimulatedSkep(Path.of(""), new FakePace()).type("schema").out();
+            new SimulatedSkep(Path.of(""), new FakePace()).run("schema").out();
     private static final Schema SCHEMA = REGISTRY.getSchema(TEXT, InputFormat.JSON);
 
     @TempDir
@@ -161,7 +161,7 @@ class SchemaCommandTest {
     @Test
     void has_every_block_that_explain_lists() {
         String list =
-                new SimulatedSkep(directory, new FakePace()).type("explain").out();
+                new SimulatedSkep(directory, new FakePace()).run("explain").out();
         String[] blocks =
                 list.substring(list.indexOf(": ") + 2, list.indexOf('\n')).split(", ", -1);
 
@@ -189,8 +189,8 @@ class SchemaCommandTest {
                 .toList();
     }
 
-    private SimulatedSkep.Left validate(String yaml) throws IOException {
+    private SimulatedSkep.RunResult validate(String yaml) throws IOException {
         Files.writeString(directory.resolve("topology.yaml"), yaml);
-        return new SimulatedSkep(directory, new FakePace()).type("validate");
+        return new SimulatedSkep(directory, new FakePace()).run("validate");
     }
 }

@@ -213,19 +213,19 @@ class SharedBackendTest {
     @Test
     void a_lost_state_is_reported_and_recovered() throws IOException {
         try (SimulatedWorld simulation =
-                SimulatedWorld.inMemory(root.resolve("shop/.skep"), new FakePace(), Fate.KIND)) {
+                SimulatedWorld.inMemory(root.resolve("shop/.skep"), new FakePace(), Fate.NONE)) {
             SimulatedSkep skep = simulatedCheckout("shop", NAME, simulation);
-            assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
-            skep.type("apply", "-auto-approve");
+            assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
+            skep.run("apply", "-auto-approve");
             backend.clear();
 
-            assertThat(skep.type("plan").err()).contains("orphans", "recover");
-            SimulatedSkep.Left destroy = skep.type("destroy", "-auto-approve");
+            assertThat(skep.run("plan").err()).contains("orphans", "recover");
+            SimulatedSkep.RunResult destroy = skep.run("destroy", "-auto-approve");
             assertThat(destroy.exit()).isEqualTo(1);
             assertThat(destroy.err()).contains("host.alpha", "recover -lineage=");
 
-            assertThat(skep.type("recover", "-auto-approve").out()).contains("imported: host.alpha");
-            assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
+            assertThat(skep.run("recover", "-auto-approve").out()).contains("imported: host.alpha");
+            assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
             assertThat(simulation.names()).isEmpty();
         }
     }

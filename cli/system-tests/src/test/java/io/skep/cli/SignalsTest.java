@@ -86,7 +86,7 @@ class SignalsTest {
 
     /** Runs in this process, which saves starting a JVM. */
     private String history() {
-        return new SimulatedSkep(directory, Pace.real()).type("history").out();
+        return new SimulatedSkep(directory, Pace.real()).run("history").out();
     }
 
     private void startApply(String topology) throws IOException {

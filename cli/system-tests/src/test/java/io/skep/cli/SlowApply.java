@@ -144,7 +144,7 @@ final class SlowApply {
 
     private static final class NoHostConnections implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) {
+        public Looking connectReadOnly(Address host, Entries outputs) {
             throw new IllegalStateException("there is no host");
         }
 

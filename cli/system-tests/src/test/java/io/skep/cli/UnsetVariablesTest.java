@@ -3,7 +3,7 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +33,8 @@ class UnsetVariablesTest {
     void validate_warns_and_plan_refuses() throws IOException {
         String service = "service \"web\" { image = \"nginx:${var.v}\" }";
 
-        Left validated = run(service, "validate");
-        Left planned = run(service, "plan");
+        RunResult validated = run(service, "validate");
+        RunResult planned = run(service, "plan");
 
         assertThat(validated.exit()).as(validated.err()).isZero();
         assertThat(validated.err()).contains("Warning: No value for variable", "main.hcl line 1");
@@ -44,7 +44,7 @@ class UnsetVariablesTest {
 
     @Test
     void validate_warns_about_a_variable_that_is_explicitly_not_sensitive() throws IOException {
-        Left validated = run("variable \"plain\" { sensitive = false }", "validate");
+        RunResult validated = run("variable \"plain\" { sensitive = false }", "validate");
 
         assertThat(validated.exit()).as(validated.err()).isZero();
         assertThat(validated.err()).contains("Warning: No value for variable", "\"plain\"");
@@ -58,14 +58,14 @@ class UnsetVariablesTest {
                 "variable \"secret\" { sensitive = true }"
             })
     void a_topology_that_is_not_valid_for_an_unknown_value_fails(String block) throws IOException {
-        Left validated = run(block, "validate");
+        RunResult validated = run(block, "validate");
 
         assertThat(validated.exit()).isEqualTo(1);
         assertThat(validated.err()).contains("Error: No value for variable");
     }
 
-    private Left run(String block, String command) throws IOException {
+    private RunResult run(String block, String command) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), SWARM + block + "\n");
-        return new SimulatedSkep(directory, new FakePace()).type(command);
+        return new SimulatedSkep(directory, new FakePace()).run(command);
     }
 }

@@ -55,7 +55,7 @@ public abstract class DriverContract extends HostContract {
     /** Returns whether the next run would find the host or any leftovers of it. */
     final boolean hasHostOrLeftovers() throws Exception {
         return driver().find(site(), tag()).isPresent()
-                || driver().remains(site(), tag()).isPresent();
+                || driver().leftovers(site(), tag()).isPresent();
     }
 
     /**
@@ -76,7 +76,7 @@ public abstract class DriverContract extends HostContract {
         Found created = driver().create(site(), tag());
         assertThat(created.ready()).isTrue();
         assertThat(created.endpoint()).isPresent();
-        assertThat(driver().remains(site(), sites().tag("beta"))).isEmpty();
+        assertThat(driver().leftovers(site(), sites().tag("beta"))).isEmpty();
         assertThat(driver().find(site(), tag())).contains(created);
     }
 

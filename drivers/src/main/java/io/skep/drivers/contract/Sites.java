@@ -37,7 +37,12 @@ public final class Sites {
         return new HostTag(owner, Address.of(Kinds.HOST, name), name);
     }
 
-    public Path ownFolder() {
+    public Path dataDirectory() {
         return directory.resolve(".skep");
+    }
+
+    /** The former name of {@link #dataDirectory}. */
+    public Path ownFolder() {
+        return dataDirectory();
     }
 }

@@ -71,7 +71,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 10;
     }
 
@@ -96,7 +96,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         if (tagExists(site, DropletTags.of(tag))) {
             return Optional.of("its tag and firewall");
         }
@@ -107,7 +107,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         requireToken(site);
         List<Tagged> hosts = new ArrayList<>();
         for (Droplet droplet : droplets(site).listAll()) {
@@ -147,7 +147,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
             if (existing.isEmpty()) {
                 registeredKey = new DropletLoginKeys(client(site)).register(tag.owner(), publicKey);
                 if (registeredKey.isEmpty() && settings.sshKeys().isEmpty()) {
-                    site.say(
+                    site.progress(
                             "The token may not register SSH keys, so DigitalOcean emails a root password. The first boot removes it.");
                 }
             }

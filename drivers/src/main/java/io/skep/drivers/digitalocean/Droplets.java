@@ -170,7 +170,7 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
                 requested = true;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.stillOpen("Droplet " + id
+        throw RemoteException.outcomeUnknown("Droplet " + id
                 + (desired == Power.OFF
                         ? " did not shut down. To force it off, run `doctl compute droplet-action power-off " + id + "`"
                         : " is not " + (on ? "running" : "off") + " yet. Run the command again to continue waiting"));
@@ -190,7 +190,7 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
                 return;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.stillOpen(
+        throw RemoteException.outcomeUnknown(
                 "Droplet " + id + " is still being deleted. Run the command again to continue waiting");
     }
 
@@ -209,7 +209,7 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
 
     /** Returns the body of the request that creates a Droplet, with a new host key. */
     private Map<String, Object> body(HostTag tag, String authorizedKey, Optional<String> registeredKey) {
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         List<String> tags = new ArrayList<>(settings.tags());
         tags.addAll(List.of(
                 DropletTags.of(tag.owner()), DropletTags.of(tag), DropletTags.hostKeyTag(tag, hostKey.publicLine())));

@@ -110,7 +110,7 @@ public final class GenericDriver implements Driver {
     }
 
     @Override
-    public Optional<String> bound() {
+    public Optional<String> moveRestriction() {
         return Optional.empty();
     }
 
@@ -123,7 +123,7 @@ public final class GenericDriver implements Driver {
 
     @Override
     public void destroy(Site site, HostTag tag) {
-        site.say("The machine itself is left unchanged");
+        site.progress("The machine itself is left unchanged");
     }
 
     @Override

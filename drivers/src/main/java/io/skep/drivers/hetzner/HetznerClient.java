@@ -105,7 +105,7 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
     <T> T poll(String what, ApiCall<Optional<T>> probe) throws RemoteException, InterruptedException {
         return channel.waiting()
                 .poll(POLLING, probe)
-                .orElseThrow(() -> RemoteException.stillOpen(
+                .orElseThrow(() -> RemoteException.outcomeUnknown(
                         "Timed out waiting for " + what + " at Hetzner. Run the command again to continue waiting"));
     }
 

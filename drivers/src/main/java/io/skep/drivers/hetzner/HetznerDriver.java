@@ -65,7 +65,7 @@ public final class HetznerDriver implements Driver, PowerControl {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 10;
     }
 
@@ -100,7 +100,7 @@ public final class HetznerDriver implements Driver, PowerControl {
     }
 
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         HetznerClient client = reader(site);
         HetznerResources resources = new HetznerResources(client, tag);
         if (resources.hasOtherHosts()) {
@@ -115,7 +115,7 @@ public final class HetznerDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (JsonNode server : reader(site).all("servers", "label_selector=" + HetznerLabels.HOST_ID)) {
             Entries known = server.at("/public_net/ipv4/ip").isString() ? Entries.NONE : CloudAccess.PRIVATE_ONLY;

@@ -46,7 +46,7 @@ record HetznerServers(HetznerClient client, HostTag tag) {
         Map<String, Object> exposure = settings.publicAddress()
                 ? Map.of("firewalls", List.of(Map.of("firewall", resources.firewall(settings))))
                 : Map.of("public_net", Map.of("enable_ipv4", false, "enable_ipv6", false));
-        SshKey hostKey = SshKey.make("skep");
+        SshKey hostKey = SshKey.generate("skep");
         String userData = settings.cloudInit(tag.name(), hostKey, publicKey);
         if (HetznerSettings.isTooLarge(userData)) {
             throw new UserError("The user_data of host " + tag.name()

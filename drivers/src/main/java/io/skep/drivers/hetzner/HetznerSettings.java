@@ -118,7 +118,7 @@ record HetznerSettings(
             problems.add("open_ports has more than 49 entries, which a Hetzner firewall cannot hold. Use port ranges.");
         }
         if (!userData.isEmpty()) {
-            SshKey sample = SshKey.make("skep");
+            SshKey sample = SshKey.generate("skep");
             if (isTooLarge(cloudInit("host", sample, sample.publicLine()))) {
                 problems.add("user_data and skep's own exceed Hetzner's limit of 32 KiB. Shorten it.");
             }

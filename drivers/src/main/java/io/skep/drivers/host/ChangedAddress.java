@@ -66,7 +66,7 @@ record ChangedAddress(MachineIdentity identity) {
         }
         Entries outputs = HostType.outputsOf(site, stored.name(), found.get());
         try {
-            return identity.matches(context, host, context.connectReadOnly(host, Entries.NONE.learned(outputs)))
+            return identity.matches(context, host, context.connectReadOnly(host, Entries.NONE.updatedWith(outputs)))
                     ? new Observed.Present(
                             atStoredAddress.values().with(Observed.MOVED_TO, Values.text(address.get())), outputs)
                     : atStoredAddress;

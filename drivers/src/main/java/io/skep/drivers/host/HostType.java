@@ -259,7 +259,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                             tag,
                             observePresent(
                                     site, spec, host.get(), target.stored().isPresent(), target))
-                    : new Observed.Absent(driver.remains(site, tag).orElse(""));
+                    : new Observed.Absent(driver.leftovers(site, tag).orElse(""));
         } catch (ForeignHost e) {
             return toObserved(e);
         } catch (DriverUnavailableException e) {
@@ -308,7 +308,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
-        return Drivers.named(HostSpec.of(from, spec).driver()).bound();
+        return Drivers.named(HostSpec.of(from, spec).driver()).moveRestriction();
     }
 
     @Override
@@ -347,7 +347,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         // instead.
         boolean ready = host.ready()
                 || (host.endpoint().isPresent()
-                        && new LocalPaths(site.folder())
+                        && new LocalPaths(site.directory())
                                 .missingGeneratedKey(storedOutputs)
                                 .isPresent());
         Entries values = observed.toEntries(ready && inState);
@@ -357,7 +357,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         Driver driver = Drivers.named(spec.driver());
         Entries outputs = HostKeyStage.keepTrust(outputsOf(site, spec.name(), host), storedOutputs);
         if (driver.exposesHostKey()) {
-            outputs = new LocalHostKeys(site.folder(), site.ownFolder())
+            outputs = new LocalHostKeys(site.directory(), site.dataDirectory())
                     .trust(spec.name(), outputs, target.stored().isPresent());
         }
         if (HostKeyStage.of(outputs) == HostKeyStage.REPLACED) {
@@ -374,7 +374,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         host.endpoint().ifPresent(endpoint -> {
             // Clear every endpoint output first, so that no value of a previous endpoint survives.
             Endpoint.OUTPUTS.forEach(key -> outputs.put(key, Value.NOTHING));
-            outputs.putAll(HostPaths.portableOutputs(endpoint.toOutputs(), site.folder(), site.settings())
+            outputs.putAll(HostPaths.portableOutputs(endpoint.toOutputs(), site.directory(), site.settings())
                     .entries());
         });
         outputs.put("name", Values.text(name));
@@ -464,6 +464,6 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     /** Drops the message's final period, because the reason is embedded in other sentences. */
     private static Observed toObserved(ForeignHost e) {
-        return new Observed.Foreign(e.why().replaceFirst("\\.$", ""));
+        return new Observed.Foreign(e.reason().replaceFirst("\\.$", ""));
     }
 }

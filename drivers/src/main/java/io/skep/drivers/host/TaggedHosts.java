@@ -67,13 +67,13 @@ public record TaggedHosts(
             Site site = new Site(
                     context.ownership(), context.directory(), context.dataDirectory(), Entries.NONE, errors::add);
             try {
-                for (Tagged tagged : driver.ours(site)) {
+                for (Tagged tagged : driver.listHosts(site)) {
                     Entries outputs = HostType.outputsOf(site, tagged.tag().name(), tagged.host());
                     hosts.add(new TaggedHost(
                             driver.name(),
                             tagged,
                             driver.exposesHostKey()
-                                    ? new LocalHostKeys(site.folder(), site.ownFolder())
+                                    ? new LocalHostKeys(site.directory(), site.dataDirectory())
                                             .trust(tagged.tag().name(), outputs, false)
                                     : outputs));
                 }

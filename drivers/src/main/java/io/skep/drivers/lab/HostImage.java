@@ -67,7 +67,7 @@ final class HostImage {
             }
             for (Layer layer : layers) {
                 if (!exists(layer.image())) {
-                    site.say("Building the host image " + layer.image() + " with " + layer.content());
+                    site.progress("Building the host image " + layer.image() + " with " + layer.content());
                     docker.runChecked(LabCommands.build(layer.image(), layer.dockerfile(), layer.downloads()));
                 }
             }
@@ -120,7 +120,7 @@ final class HostImage {
                     + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
         }
         String from = source(settings);
-        site.say("Building the host image " + image
+        site.progress("Building the host image " + image
                 + (from.equals("packages") ? " from Debian packages" : " from " + settings.system())
                 + " (first use only, about a minute)");
         try {
@@ -147,7 +147,7 @@ final class HostImage {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run the script that builds the host image", e);
         }
-        site.say("Built the host image " + image);
+        site.progress("Built the host image " + image);
     }
 
     boolean hasBaseImage(LabSettings settings) throws RemoteException, InterruptedException {

@@ -23,7 +23,7 @@ record KernelBoot(DockerCli docker, Site site) {
 
     /** Waits until the kernel is running. Fails with the reason from the host's log if it does not boot. */
     void await(LabHost host, HostTag tag) throws RemoteException, InterruptedException {
-        site.say("Booting the kernel of host " + tag.name());
+        site.progress("Booting the kernel of host " + tag.name());
         Backoff backoff =
                 RetryPolicy.ofTimeout(TimeLimits.scale(TIMEOUT), POLL_INTERVAL).start();
         String log = readLog(host);

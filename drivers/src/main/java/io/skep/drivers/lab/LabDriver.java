@@ -89,7 +89,7 @@ public final class LabDriver implements Driver, PowerControl {
      * container, or if all containers were removed outside skep.
      */
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         if (!listContainers(engine()).hasNoneOwnedBy(tag.owner())) {
             return Optional.empty();
         }
@@ -97,7 +97,7 @@ public final class LabDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
         List<Tagged> hosts = new ArrayList<>();
         for (LabeledObject container : listContainers(engine).all()) {
@@ -266,7 +266,7 @@ public final class LabDriver implements Driver, PowerControl {
     }
 
     private SharedLabResources sharedResources(Site site) {
-        TopologyKey topologyKey = new TopologyKey(site.owner(), site.ownFolder());
+        TopologyKey topologyKey = new TopologyKey(site.owner(), site.dataDirectory());
         return sharedResourcesByTopology.computeIfAbsent(
                 topologyKey, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
     }
@@ -280,7 +280,7 @@ public final class LabDriver implements Driver, PowerControl {
             throws RemoteException, InterruptedException {
         String image = images.ensure(settings, site);
         List<String> granted = capabilities.grantedBy(engine, image);
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         String id = sharedResources(site).addHost(tag, settings.subnet(), (network, publicKey) -> {
             String containerId = docker.runChecked(LabCommands.create(new LabCommands.ContainerSpec(
                     tag,

@@ -108,7 +108,7 @@ public final class MachineDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (MachineDirectory directory : directories.all()) {
             HostTag tag = directory.tag().orElseThrow();
@@ -181,7 +181,7 @@ public final class MachineDriver implements Driver, PowerControl {
             throws RemoteException, InterruptedException {
         MachineDirectory directory = MachineDirectory.create(
                 directories.pathOf(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(pluginName)));
-        try (Plugin runningPlugin = plugins.start(pluginName, site::say)) {
+        try (Plugin runningPlugin = plugins.start(pluginName, site::progress)) {
             runningPlugin.loadConfig(JsonEncoder.encode(Entries.of(Map.of(
                     "MachineName",
                     Values.text(directory.name()),

@@ -65,7 +65,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
     }
 
     private Plugin startPlugin() throws RemoteException, InterruptedException {
-        Plugin plugin = plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::say);
+        Plugin plugin = plugins.start(directory.metadataValue(MachineMetadata.PLUGIN), site::progress);
         try {
             plugin.loadConfig(directory.metadataValue(MachineMetadata.CONFIG));
             return plugin;
@@ -146,7 +146,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner hostKeyScanner, Site
             if (finalConfig.isPresent()) {
                 updates = updates.with(MachineMetadata.CONFIG, Values.text(finalConfig.get()));
             } else {
-                site.say("The plugin exited while it was creating the machine " + directory.name()
+                site.progress("The plugin exited while it was creating the machine " + directory.name()
                         + ". skep is removing what the plugin had reported."
                         + " Check whether the cloud still has another machine with that name.");
             }

@@ -150,7 +150,7 @@ record NovaServers(OpenStackClient client) {
     private static void awaitNext(Backoff backoff, String name, String state)
             throws RemoteException, InterruptedException {
         if (!backoff.awaitNext()) {
-            throw RemoteException.stillOpen("The server of host " + name + " is still " + state
+            throw RemoteException.outcomeUnknown("The server of host " + name + " is still " + state
                     + ". Run the command again to continue waiting");
         }
     }

@@ -77,7 +77,7 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 10;
     }
 
@@ -102,13 +102,13 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     }
 
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return hosts(site).describeLeftovers(tag);
     }
 
     /** Lists the topology's hosts. The driver is unavailable if the environment names no cloud. */
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         if (loadCredentials().variable("OS_AUTH_URL").isEmpty()) {
             throw new DriverUnavailableException("OS_AUTH_URL is not set.");
         }

@@ -179,7 +179,7 @@ record OpenStackSettings(
             }
         });
         if (userData.isPresent()) {
-            SshKey sample = SshKey.make("host");
+            SshKey sample = SshKey.generate("host");
             if (encodedUserData(new CloudInit("host", user(), sample, sample.publicLine()))
                             .length()
                     > MAX_USER_DATA) {

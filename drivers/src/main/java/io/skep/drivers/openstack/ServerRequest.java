@@ -26,7 +26,7 @@ record ServerRequest(ResourceLookup lookup, OpenStackSettings settings, Map<Stri
      */
     Map<String, Object> body(HostTag tag, String portId, String authorizedKey)
             throws RemoteException, InterruptedException {
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
         JsonNode image = lookup.findImage(settings.image());
         server.put("name", HostLabels.machineName(tag));

@@ -131,7 +131,7 @@ public final class PriceFile {
      */
     private static Schema withPrices(Schema driverSchema) {
         List<Attribute> attributes = new ArrayList<>(driverSchema.attributes().stream()
-                .map(attribute -> Attribute.optional(attribute.name(), attribute.type(), attribute.meaning()))
+                .map(attribute -> Attribute.optional(attribute.name(), attribute.type(), attribute.description()))
                 .toList());
         attributes.add(Attribute.optional(HOUR, new Type.Number(false), "The price per hour."));
         attributes.add(Attribute.optional(MONTH, new Type.Number(false), "The price per month."));

@@ -35,8 +35,9 @@ public record PriceList(String file, String currency, List<Price> prices) {
     private static Entries withDefaults(Driver driver, Entries settings) {
         Entries defaults = Entries.NONE;
         for (Attribute attribute : driver.settings().attributes()) {
-            boolean unsetFlag = attribute.type() instanceof Type.Bool && attribute.otherwise() instanceof Value.Nothing;
-            defaults = defaults.with(attribute.name(), unsetFlag ? Values.bool(false) : attribute.otherwise());
+            boolean unsetFlag =
+                    attribute.type() instanceof Type.Bool && attribute.defaultValue() instanceof Value.Nothing;
+            defaults = defaults.with(attribute.name(), unsetFlag ? Values.bool(false) : attribute.defaultValue());
         }
         return defaults.overlaidWith(driver.defaults(settings)).overlaidWith(settings);
     }

@@ -57,7 +57,7 @@ public final class QemuDriver implements Driver, PowerControl {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 4;
     }
 
@@ -88,7 +88,7 @@ public final class QemuDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (QemuDirectory directory : directories.all()) {
             HostTag tag = directory.tag().orElseThrow();
@@ -121,7 +121,7 @@ public final class QemuDriver implements Driver, PowerControl {
         });
         QemuDirectory directory = directories.find(tag).orElseThrow();
         Found host = observe(directory, site);
-        site.say("Waiting for SSH on host " + tag.name());
+        site.progress("Waiting for SSH on host " + tag.name());
         sshReadiness.await(
                 tag.name(),
                 host.endpoint()

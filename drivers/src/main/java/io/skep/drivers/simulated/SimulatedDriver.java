@@ -91,14 +91,14 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<SimulatedMachine> machine =
-                SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
+                SimulatedMachines.requireOpen(site.dataDirectory()).findByName(tag);
         machine.ifPresent(existing -> rejectForeign(existing, tag));
         return machine.map(existing -> toFound(site, existing));
     }
 
     @Override
-    public List<Tagged> ours(Site site) {
-        return SimulatedMachines.findOpen(site.ownFolder()).stream()
+    public List<Tagged> listHosts(Site site) {
+        return SimulatedMachines.findOpen(site.dataDirectory()).stream()
                 .flatMap(machines -> machines.all().stream())
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))
@@ -112,11 +112,11 @@ public final class SimulatedDriver implements Driver, PowerControl {
         // A machine that an earlier release created without an SSH key stays that way, so that its users do not have to
         // start sharing one.
         boolean keyless = existing.isPresent()
-                && SimulatedMachines.requireOpen(site.ownFolder()).needsNoKey(tag);
+                && SimulatedMachines.requireOpen(site.dataDirectory()).needsNoKey(tag);
         Settings settings = READER.read(site.settings());
         return toFound(
                 site,
-                SimulatedMachines.requireOpen(site.ownFolder())
+                SimulatedMachines.requireOpen(site.dataDirectory())
                         .create(
                                 tag,
                                 settings.image(),
@@ -135,9 +135,9 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<SimulatedMachine> machine =
-                SimulatedMachines.requireOpen(site.ownFolder()).findByName(tag);
+                SimulatedMachines.requireOpen(site.dataDirectory()).findByName(tag);
         if (machine.filter(existing -> existing.tag().equals(tag)).isPresent()) {
-            SimulatedMachines.requireOpen(site.ownFolder()).remove(tag);
+            SimulatedMachines.requireOpen(site.dataDirectory()).remove(tag);
         }
     }
 
@@ -148,7 +148,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
-        SimulatedMachines.requireOpen(site.ownFolder()).setPower(tag, desired);
+        SimulatedMachines.requireOpen(site.dataDirectory()).setPower(tag, desired);
     }
 
     private static void rejectForeign(SimulatedMachine machine, HostTag tag) {

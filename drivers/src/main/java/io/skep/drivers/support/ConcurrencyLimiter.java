@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits how many hosts this process creates concurrently to each driver's {@link Driver#atOnce limit}. Thread-safe.
+ * Limits how many hosts this process creates concurrently to each driver's {@link Driver#maxConcurrentCreates limit}. Thread-safe.
  */
 public final class ConcurrencyLimiter {
     private static final Map<String, Semaphore> PERMITS_BY_DRIVER = new ConcurrentHashMap<>();
@@ -19,9 +19,10 @@ public final class ConcurrencyLimiter {
 
     /** Creates a host, first waiting until the driver is below its limit. */
     public static Found create(Driver driver, Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Semaphore permits = PERMITS_BY_DRIVER.computeIfAbsent(driver.name(), _ -> new Semaphore(driver.atOnce(), true));
+        Semaphore permits = PERMITS_BY_DRIVER.computeIfAbsent(
+                driver.name(), _ -> new Semaphore(driver.maxConcurrentCreates(), true));
         if (!permits.tryAcquire()) {
-            site.say("Waiting: the " + driver.name() + " driver creates at most " + driver.atOnce()
+            site.progress("Waiting: the " + driver.name() + " driver creates at most " + driver.maxConcurrentCreates()
                     + " hosts at a time");
             permits.acquire();
         }

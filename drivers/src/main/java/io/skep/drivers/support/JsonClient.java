@@ -30,7 +30,7 @@ public interface JsonClient {
             String cloud, HttpTransport transport, RequestBudget budget, Waiting waiting, Consumer<String> progress) {
         /** Returns a channel with the same rate limit. */
         public Channel reportingTo(Site site) {
-            return new Channel(cloud, transport, budget, waiting, site::say);
+            return new Channel(cloud, transport, budget, waiting, site::progress);
         }
 
         /** Completes and sends a request. The target names it in messages. */

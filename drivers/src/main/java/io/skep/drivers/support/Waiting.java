@@ -48,7 +48,7 @@ public record Waiting(InstantSource clock, RetryPolicy.Sleeper sleeper) {
         try {
             return create.call();
         } catch (RemoteException e) {
-            if (!e.open()) {
+            if (!e.isOutcomeUnknown()) {
                 throw e;
             }
             return poll(visibility, find).orElseThrow(() -> e);

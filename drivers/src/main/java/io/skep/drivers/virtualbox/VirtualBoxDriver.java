@@ -56,7 +56,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 4;
     }
 
@@ -81,7 +81,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (VirtualMachine machine :
                 VirtualMachines.list(vboxManage).ofTopology(site.owner().topology())) {
@@ -117,7 +117,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         });
         VirtualMachine machine = VirtualMachines.list(vboxManage).find(tag).orElseThrow();
         Found host = machine.toFound(loginKey(site));
-        site.say("Waiting for SSH on host " + tag.name());
+        site.progress("Waiting for SSH on host " + tag.name());
         sshReadiness.await(
                 tag.name(),
                 host.endpoint()
@@ -290,7 +290,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         private void create(CloudImage image, Site site, Path disk)
                 throws RemoteException, IOException, InterruptedException {
             Path file = image.fetch(site, cacheDirectory.resolve("images"));
-            site.say("Creating a base disk for all hosts from " + file.getFileName());
+            site.progress("Creating a base disk for all hosts from " + file.getFileName());
             Path raw = disk.resolveSibling(disk.getFileName() + ".raw");
             Path temporary = disk.resolveSibling("half-" + disk.getFileName());
             try {

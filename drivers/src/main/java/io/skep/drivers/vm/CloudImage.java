@@ -72,7 +72,7 @@ public record CloudImage(String source, Optional<String> checksum) {
             Files.createDirectories(directory);
             return LocalMutex.withLock(directory.resolve(file.getFileName() + ".lock"), () -> {
                 if (!Files.exists(file)) {
-                    new Download(URI.create(source), file, site::say).run(expectedChecksum(site));
+                    new Download(URI.create(source), file, site::progress).run(expectedChecksum(site));
                 }
                 return file;
             });

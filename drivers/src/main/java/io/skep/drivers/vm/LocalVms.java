@@ -44,7 +44,7 @@ public final class LocalVms {
     public static SeedKeys writeSeed(
             Path file, HostTag tag, LoginKey key, NoCloudSeed.NetworkConfig network, Optional<String> extraConfig) {
         String authorizedKey = key.ensure();
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         String userData =
                 NoCloudSeed.userData(new CloudInit(tag.name(), VmSettings.USER, hostKey, authorizedKey), extraConfig);
         AtomicFile.write(file, new NoCloudSeed(UUID.randomUUID().toString(), tag.name(), userData, network).image());
@@ -64,11 +64,12 @@ public final class LocalVms {
     /** Returns whether a machine whose power button was pressed shut down in time. If not, tells the user that the caller forces it off. */
     public static boolean awaitShutdown(Site site, String host, RetryPolicy.Probe<Boolean, RemoteException> isOff)
             throws RemoteException, InterruptedException {
-        site.say("Shutting down host " + host);
+        site.progress("Shutting down host " + host);
         boolean off = RetryPolicy.ofTimeout(TimeLimits.scale(SHUTDOWN_TIMEOUT), Duration.ofSeconds(1))
                 .await(isOff);
         if (!off) {
-            site.say("Host " + host + " did not shut down " + TimeLimits.within(SHUTDOWN_TIMEOUT) + ". Forcing it off");
+            site.progress(
+                    "Host " + host + " did not shut down " + TimeLimits.within(SHUTDOWN_TIMEOUT) + ". Forcing it off");
         }
         return off;
     }

@@ -69,7 +69,7 @@ public record CloudAccessChecks(Driver driver, Sites sites, Map<String, Value> s
         Found host = create(hidden);
         assertThat(create(hidden)).isEqualTo(host);
 
-        Found listed = driver.ours(sites.site(Map.of())).getFirst().host();
+        Found listed = driver.listHosts(sites.site(Map.of())).getFirst().host();
         assertThat(listed.endpoint().map(Endpoint::address))
                 .contains(host.endpoint().orElseThrow().address());
         assertThat(listed.settings().get("public_address")).isEqualTo(Values.bool(false));

@@ -59,7 +59,7 @@ public final class FakeDriver implements Driver, PowerControl {
     }
 
     @Override
-    public List<Tagged> ours(Site site) {
+    public List<Tagged> listHosts(Site site) {
         return machines.all().values().stream()
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))

@@ -111,7 +111,7 @@ class HetznerDriverTest extends PoweredContract {
         assertThat(cloud.all("placement_groups").stream()
                         .map(group -> group.path("servers").size()))
                 .containsExactlyInAnyOrder(10, 1);
-        assertThat(driver().ours(site)).map(Tagged::tag).containsExactlyInAnyOrderElementsOf(tags);
+        assertThat(driver().listHosts(site)).map(Tagged::tag).containsExactlyInAnyOrderElementsOf(tags);
         assertThat(cloud.all("firewalls").getFirst().at("/rules/0/source_ips/0").asString())
                 .isEqualTo("198.51.100.0/24");
     }

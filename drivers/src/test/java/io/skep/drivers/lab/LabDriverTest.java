@@ -131,7 +131,7 @@ class LabDriverTest extends PoweredContract {
     void lists_hosts_by_their_labels_without_the_state() throws Exception {
         Found host = create("alpha", Map.of());
 
-        assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver().listHosts(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
             assertThat(tagged.host().id()).isEqualTo(host.id());
         });
@@ -140,13 +140,13 @@ class LabDriverTest extends PoweredContract {
     @Test
     void destroying_the_last_host_removes_the_network_and_login_key_but_no_other_files() throws Exception {
         create("alpha", Map.of());
-        Files.createDirectories(sites().ownFolder().resolve("keys"));
-        Files.writeString(sites().ownFolder().resolve("keys/other"), "not ours");
+        Files.createDirectories(sites().dataDirectory().resolve("keys"));
+        Files.writeString(sites().dataDirectory().resolve("keys/other"), "not ours");
         driver().destroy(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(docker.networks).isEmpty();
-        assertThat(sites().ownFolder().resolve("keys")).isDirectoryContaining("glob:**/other");
-        assertThat(sites().ownFolder().resolve("keys/lab_ed25519")).doesNotExist();
-        assertThat(sites().ownFolder().resolve("keys/lab_ed25519.pub")).doesNotExist();
+        assertThat(sites().dataDirectory().resolve("keys")).isDirectoryContaining("glob:**/other");
+        assertThat(sites().dataDirectory().resolve("keys/lab_ed25519")).doesNotExist();
+        assertThat(sites().dataDirectory().resolve("keys/lab_ed25519.pub")).doesNotExist();
     }
 
     @Test
@@ -177,7 +177,7 @@ class LabDriverTest extends PoweredContract {
             each.get();
         }
         assertThat(objects()).isZero();
-        assertThat(sites().ownFolder()).isEmptyDirectory();
+        assertThat(sites().dataDirectory()).isEmptyDirectory();
     }
 
     @Test
@@ -201,12 +201,12 @@ class LabDriverTest extends PoweredContract {
         docker.containers.clear();
         for (String name : List.of("alpha", "beta")) {
             assertThat(driver().find(sites().site(Map.of()), sites().tag(name))).isEmpty();
-            assertThat(driver().remains(sites().site(Map.of()), sites().tag(name)))
+            assertThat(driver().leftovers(sites().site(Map.of()), sites().tag(name)))
                     .contains("its network skep-" + topology);
         }
         driver().destroy(sites().site(Map.of()), sites().tag("beta"));
         assertThat(objects()).isZero();
-        assertThat(driver().remains(sites().site(Map.of()), sites().tag("alpha")))
+        assertThat(driver().leftovers(sites().site(Map.of()), sites().tag("alpha")))
                 .isEmpty();
     }
 

@@ -51,7 +51,7 @@ class RealHostTest {
         assertThat(docker.runChecked(LabCommands.listContainers())).doesNotContain(topology);
         assertThat(docker.runChecked(LabCommands.listNetworks("skep-" + topology)))
                 .isEmpty();
-        assertThat(sites().ownFolder()).isEmptyDirectory();
+        assertThat(sites().dataDirectory()).isEmptyDirectory();
     }
 
     @ParameterizedTest

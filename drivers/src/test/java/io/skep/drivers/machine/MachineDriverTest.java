@@ -182,7 +182,7 @@ class MachineDriverTest extends PoweredContract {
     void lists_the_machines_of_a_topology_from_their_metadata() throws Exception {
         Found host = create(Map.of());
 
-        assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver().listHosts(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
             assertThat(tagged.host()).isEqualTo(host);
         });

@@ -272,10 +272,11 @@ class OpenStackDriverTest extends PoweredContract {
                 .isTrue();
 
         environment.put("OS_CLOUD", "other");
-        assertThatThrownBy(() -> driver.ours(sites().site(settings())))
+        assertThatThrownBy(() -> driver.listHosts(sites().site(settings())))
                 .hasMessageContaining("no clouds.yaml defines that cloud");
         Files.writeString(secure, "password: s3cret-word: x");
-        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessage(secure + ":1:22: invalid YAML.");
+        assertThatThrownBy(() -> driver.listHosts(sites().site(settings())))
+                .hasMessage(secure + ":1:22: invalid YAML.");
     }
 
     @Test
@@ -298,7 +299,7 @@ class OpenStackDriverTest extends PoweredContract {
                     assertThat(e.shortage().message()).startsWith("Quota exceeded for instances");
                     assertThat(e.shortage().advice()).contains("larger quota");
                 });
-        assertThat(driver().remains(sites().site(settings()), sites().tag("alpha")))
+        assertThat(driver().leftovers(sites().site(settings()), sites().tag("alpha")))
                 .contains("its floating IP");
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
@@ -353,7 +354,7 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.nova.server(host.id()).put("name", "pet");
 
         assertThat(create("alpha", Map.of())).isEqualTo(host);
-        assertThat(driver().ours(sites().site(settings()))).hasSize(1);
+        assertThat(driver().listHosts(sites().site(settings()))).hasSize(1);
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
     }
@@ -372,7 +373,7 @@ class OpenStackDriverTest extends PoweredContract {
             future.get();
         }
         assertThat(cloud.neutron.all("security_group")).hasSize(1);
-        assertThat(sharedDriver.ours(sites().site(Map.of()))).hasSize(8);
+        assertThat(sharedDriver.listHosts(sites().site(Map.of()))).hasSize(8);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 8; number++) {
                 HostTag tag = sites().tag("h" + number);
@@ -386,13 +387,13 @@ class OpenStackDriverTest extends PoweredContract {
             future.get();
         }
         assertThat(objects()).isZero();
-        assertThat(sites().ownFolder()).isEmptyDirectory();
+        assertThat(sites().dataDirectory()).isEmptyDirectory();
     }
 
     @Test
     void recovers_the_configured_settings_without_a_state() throws Exception {
         create("alpha", Map.of("cpus", Values.number(2), "config_drive", Values.bool(true)));
-        assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver().listHosts(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
             assertThat(tagged.host().settings().entries())
                     .containsEntry("image", Values.text("debian-13*"))

@@ -52,9 +52,9 @@ class FleetCostTest {
 
     @Test
     void a_partially_created_host_counts_before_the_plan_only_if_it_exists() {
-        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
+        assertThat(countHosts(ResourceStatus.CREATING, List.of(), List.of(new Change.Create(WEB, SPEC, true))))
                 .isEqualTo("1 1");
-        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
+        assertThat(countHosts(ResourceStatus.CREATING, List.of(), List.of(new Change.Create(WEB, SPEC, false))))
                 .isEqualTo("0 1");
     }
 
@@ -63,7 +63,8 @@ class FleetCostTest {
         assertThat(countHosts(
                         ResourceStatus.SETTLED, List.of(), List.of(new Change.Forget(WEB, "a removed block says so"))))
                 .isEqualTo("1 0");
-        assertThat(countHosts(ResourceStatus.MAKING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
+        assertThat(countHosts(
+                        ResourceStatus.CREATING, List.of(), List.of(new Change.Forget(WEB, "it is gone already"))))
                 .isEqualTo("0 0");
     }
 

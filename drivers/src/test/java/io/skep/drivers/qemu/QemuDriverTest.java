@@ -206,7 +206,7 @@ class QemuDriverTest extends PoweredContract {
     @Test
     void lists_hosts_by_their_metadata_without_the_state() throws Exception {
         Found host = create("alpha", Map.of());
-        assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver().listHosts(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
             assertThat(tagged.host()).isEqualTo(host);
         });

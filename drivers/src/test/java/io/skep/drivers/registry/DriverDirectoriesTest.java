@@ -46,7 +46,7 @@ class DriverDirectoriesTest {
                 }
                 public Found create(Site site, HostTag tag) { throw new IllegalStateException(); }
                 public void destroy(Site site, HostTag tag) {}
-                public Optional<String> remains(Site site, HostTag tag) {
+                public Optional<String> leftovers(Site site, HostTag tag) {
                     try {
                         Class.forName("org.assertj.core.api.Assertions");
                         return Optional.of("everything");
@@ -82,7 +82,7 @@ class DriverDirectoriesTest {
         Site site = new Site(new Ownership("t", "l"), directory, directory, Entries.NONE, line -> {});
         HostTag tag = new HostTag(site.owner(), Address.of("host", "alpha"), "alpha");
         assertThat(shed.name()).isEqualTo("shed");
-        assertThat(shed.remains(site, tag)).contains("shed");
+        assertThat(shed.leftovers(site, tag)).contains("shed");
         assertThat(shed.adopts()).isFalse();
         assertThatThrownBy(() -> shed.find(site, tag))
                 .isInstanceOf(ForeignHost.class)

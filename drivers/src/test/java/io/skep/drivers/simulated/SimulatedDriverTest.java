@@ -53,8 +53,8 @@ class SimulatedDriverTest extends PoweredContract {
     private Driver after(int mutations) {
         remaining = mutations;
         SimulatedMachines machines = new SimulatedMachines(stored, store, () -> NOON, faultInjector, _ -> {});
-        SimulatedMachines.open(sites().ownFolder(), () -> machines);
-        SimulatedMachines.open(sites().ofLineage("lineage-2").ownFolder(), () -> machines);
+        SimulatedMachines.open(sites().dataDirectory(), () -> machines);
+        SimulatedMachines.open(sites().ofLineage("lineage-2").dataDirectory(), () -> machines);
         return new SimulatedDriver();
     }
 
@@ -77,7 +77,7 @@ class SimulatedDriverTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws RemoteException, InterruptedException {
         Ownership otherOwner = new Ownership(tag.owner().topology(), "someone-else");
         HostTag other = new HostTag(otherOwner, Address.of("host", "other"), tag.name());
-        new SimulatedMachines(stored, store, () -> NOON, Fate.KIND, _ -> {})
+        new SimulatedMachines(stored, store, () -> NOON, Fate.NONE, _ -> {})
                 .create(other, "debian-12", "", Duration.ZERO, "");
         return foreignNow(tag);
     }

@@ -31,7 +31,7 @@ class ConcurrencyLimiterTest {
         }
 
         @Override
-        public int atOnce() {
+        public int maxConcurrentCreates() {
             return 2;
         }
 

@@ -205,7 +205,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     void lists_hosts_by_their_metadata_with_their_settings() throws Exception {
         Found host = create("alpha", Map.of("publish_ports", Values.texts(List.of("8080:80"))));
 
-        assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver().listHosts(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
             assertThat(tagged.host().id()).isEqualTo(host.id());
             assertThat(tagged.host().settings().get("publish_ports")).isEqualTo(Values.texts(List.of("8080:80")));

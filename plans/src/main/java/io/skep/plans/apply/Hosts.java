@@ -16,11 +16,11 @@ public interface Hosts {
      * @param outputs the host's latest outputs with secrets in plaintext, as {@link
      *     io.skep.plans.remote.Endpoint#fromOutputs} reads them
      */
-    Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException;
+    Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException;
 
     /**
      * Returns a connection that may modify the host, waiting if the host is still booting. For {@code outputs}, see
-     * {@link #look}.
+     * {@link #connectReadOnly}.
      */
     Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException;
 
@@ -35,4 +35,9 @@ public interface Hosts {
 
     /** Makes {@link #connect} wait longer than usual for a host that was just created or started. */
     default void expectBoot(Address host) {}
+
+    /** The former name of {@link #connectReadOnly}. */
+    default Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connectReadOnly(host, outputs);
+    }
 }

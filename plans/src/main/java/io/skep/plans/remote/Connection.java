@@ -26,7 +26,7 @@ public interface Connection extends Looking {
     }
 
     /**
-     * Runs a command like {@link #run(Command)}, but logs in anew for it, in a single attempt. This proves that the host
+     * Runs a command like {@link #run(Command)}, but logs in again for it, in a single attempt. This proves that the host
      * still accepts connections. The default suits an implementation that keeps no connection open.
      */
     default CommandResult runOnNewConnection(Command command) throws RemoteException, InterruptedException {

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * no secrets.
  *
  * <p>{@code retryable} means that the same operation may succeed if repeated, for example when the host is still
- * booting or the connection was lost. It is false for a rejected key, a changed host key or a failed command. {@code
- * open} means that the outcome is unknown: the operation may have completed or may still be running.
+ * booting or the connection was lost. It is false for a rejected key, a changed host key or a failed command. If the
+ * outcome is unknown, the operation may have completed or may still be running.
  */
 public class RemoteException extends Exception implements Advised {
     private static final long serialVersionUID = 1L;
 
     private final boolean retryable;
-    private final boolean open;
+    private final boolean outcomeUnknown;
     private transient List<NextStep> nextSteps = List.of();
 
     public RemoteException(String message, boolean retryable) {
@@ -28,22 +28,22 @@ public class RemoteException extends Exception implements Advised {
         this(message, retryable, retryable, cause);
     }
 
-    private RemoteException(String message, boolean retryable, boolean open, @Nullable Throwable cause) {
+    private RemoteException(String message, boolean retryable, boolean outcomeUnknown, @Nullable Throwable cause) {
         super(message, cause);
         this.retryable = retryable;
-        this.open = open;
+        this.outcomeUnknown = outcomeUnknown;
     }
 
     /**
      * Creates an exception for an operation that skep stopped waiting for and that may still be running. An immediate
      * retry would not help.
      */
-    public static RemoteException stillOpen(String message) {
+    public static RemoteException outcomeUnknown(String message) {
         return new RemoteException(message, false, true, null);
     }
 
-    /** Like {@link #stillOpen(String)}, with a cause. */
-    public static RemoteException stillOpen(String message, Throwable cause) {
+    /** Like {@link #outcomeUnknown(String)}, with a cause. */
+    public static RemoteException outcomeUnknown(String message, Throwable cause) {
         return new RemoteException(message, false, true, cause);
     }
 
@@ -51,8 +51,8 @@ public class RemoteException extends Exception implements Advised {
      * Returns whether the operation may have completed or may still be running. If so, a resumed step must look for it
      * instead of starting it again.
      */
-    public boolean open() {
-        return open;
+    public boolean isOutcomeUnknown() {
+        return open();
     }
 
     /** Returns whether repeating the operation may succeed. */
@@ -74,5 +74,20 @@ public class RemoteException extends Exception implements Advised {
     @Override
     public List<NextStep> nextSteps() {
         return nextSteps;
+    }
+
+    /** The former name of {@link #outcomeUnknown(String)}. */
+    public static RemoteException stillOpen(String message) {
+        return outcomeUnknown(message);
+    }
+
+    /** The former name of {@link #outcomeUnknown(String, Throwable)}. */
+    public static RemoteException stillOpen(String message, Throwable cause) {
+        return outcomeUnknown(message, cause);
+    }
+
+    /** The former name of {@link #isOutcomeUnknown}, which calls it because a subclass may override it. */
+    public boolean open() {
+        return outcomeUnknown;
     }
 }

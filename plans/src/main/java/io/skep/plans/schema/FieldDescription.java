@@ -17,7 +17,12 @@ import java.util.stream.Collectors;
  * @param replaces whether changing the field forces replacement
  */
 public record FieldDescription(
-        String path, String typeName, String defaultValue, Optional<String> since, boolean replaces, String meaning) {
+        String path,
+        String typeName,
+        String defaultValue,
+        Optional<String> since,
+        boolean replaces,
+        String description) {
 
     /** Describes an attribute. */
     public static FieldDescription of(String path, Attribute attribute) {
@@ -27,7 +32,7 @@ public record FieldDescription(
                 defaultValue(attribute),
                 attribute.since(),
                 attribute.replaces(),
-                attribute.meaning());
+                attribute.description());
     }
 
     /** Describes all fields of a block and its nested blocks, except those that depend on a block's label. */
@@ -48,7 +53,7 @@ public record FieldDescription(
         if (attribute.required()) {
             return "required";
         }
-        return attribute.otherwise() instanceof Value.Nothing ? "" : ValuePrinter.print(attribute.otherwise());
+        return attribute.defaultValue() instanceof Value.Nothing ? "" : ValuePrinter.print(attribute.defaultValue());
     }
 
     private static String typeName(Type type) {

@@ -140,12 +140,12 @@ public final class SchemaDecoder {
         if (attribute.required() && !setNames.contains(attribute.name())) {
             diagnostics.error(
                     "Missing attribute",
-                    title + " requires the attribute \"" + attribute.name() + "\": " + attribute.meaning(),
+                    title + " requires the attribute \"" + attribute.name() + "\": " + attribute.description(),
                     header);
         }
         boolean isSet = values.containsKey(attribute.name());
-        if (!isSet && !(attribute.otherwise() instanceof Value.Nothing)) {
-            values.put(attribute.name(), attribute.otherwise());
+        if (!isSet && !(attribute.defaultValue() instanceof Value.Nothing)) {
+            values.put(attribute.name(), attribute.defaultValue());
         }
     }
 

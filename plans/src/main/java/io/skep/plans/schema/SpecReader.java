@@ -116,7 +116,7 @@ public final class SpecReader<T extends Record> {
         return new Component(
                 field,
                 conversion,
-                conversion.or(attribute.map(Attribute::otherwise).orElse(Value.NOTHING), otherwise));
+                conversion.or(attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), otherwise));
     }
 
     private static String snakeCase(String name) {

@@ -16,11 +16,14 @@ public interface Fate {
     void after(String location, String operation) throws RemoteException, InterruptedException;
 
     /** Injects no faults. */
-    Fate KIND = new Fate() {
+    Fate NONE = new Fate() {
         @Override
         public void before(String location, String operation) {}
 
         @Override
         public void after(String location, String operation) {}
     };
+
+    /** The former name of {@link #NONE}. */
+    Fate KIND = NONE;
 }

@@ -28,7 +28,7 @@ final class RunBlockReader {
     private static final TreeMap<String, PlanOptions.Mode> MODES = new TreeMap<>();
 
     static {
-        MODES.put("normal", PlanOptions.Mode.USUAL);
+        MODES.put("normal", PlanOptions.Mode.NORMAL);
         MODES.put("refresh-only", PlanOptions.Mode.REFRESH_ONLY);
         MODES.put("destroy", PlanOptions.Mode.DESTROY);
     }
@@ -81,7 +81,7 @@ final class RunBlockReader {
                 readAddresses(body, "target"),
                 readAddresses(body, "exclude"),
                 readAddresses(body, "replace"),
-                MODES.getOrDefault(mode, PlanOptions.Mode.USUAL),
+                MODES.getOrDefault(mode, PlanOptions.Mode.NORMAL),
                 false,
                 readKeyword(body, "refresh", List.of("true", "false"), "true").equals("true"));
     }

@@ -52,7 +52,7 @@ public final class FakeFleet implements Hosts {
     }
 
     @Override
-    public synchronized Looking look(Address host, Entries outputs) {
+    public synchronized Looking connectReadOnly(Address host, Entries outputs) {
         readError.ifPresent(error -> {
             throw error;
         });
@@ -166,7 +166,7 @@ public final class FakeFleet implements Hosts {
             throw new RemoteException("fleet: " + operation + " was refused", false);
         }
         if (consume(timeouts, operation)) {
-            throw RemoteException.stillOpen("fleet: " + operation + " still runs");
+            throw RemoteException.outcomeUnknown("fleet: " + operation + " still runs");
         }
         operations.add(operation);
         String response = applyChange(verb, address, args.get(2), input);

@@ -85,7 +85,7 @@ final class DetachedRun {
     private String follow(long deadline) throws RemoteException, InterruptedException {
         Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
         if (!remaining.isPositive()) {
-            throw RemoteException.stillOpen(
+            throw RemoteException.outcomeUnknown(
                             "a command on " + host + " did not finish " + TimeLimits.within(command.timeout())
                                     + " and is still running. The next apply reattaches to it")
                     .advising(TimeLimits.raise());

@@ -74,8 +74,8 @@ record RemoteExec(String host, String displayName, String line, InputStream inpu
         StreamPump stdoutPump = StreamPump.start(stdout, out);
         StreamPump stderrPump = StreamPump.start(stderr, err);
         if (!stdoutPump.await(remaining(deadline)) || !stderrPump.await(remaining(deadline))) {
-            throw RemoteException.stillOpen("a command on " + host + " did not finish " + TimeLimits.within(timeout)
-                            + ": " + Command.describe(displayName))
+            throw RemoteException.outcomeUnknown("a command on " + host + " did not finish "
+                            + TimeLimits.within(timeout) + ": " + Command.describe(displayName))
                     .advising(TimeLimits.raise());
         }
         Optional<Integer> exit = awaitExitStatus(command);

@@ -108,8 +108,8 @@ public final class SshConnections implements AutoCloseable {
     /** Makes a failure non-retryable, while preserving whether an operation started earlier may still be running. */
     private static RemoteException asNonRetryable(RemoteException failure) {
         String message = String.valueOf(failure.getMessage());
-        return failure.open()
-                ? RemoteException.stillOpen(message, failure)
+        return failure.isOutcomeUnknown()
+                ? RemoteException.outcomeUnknown(message, failure)
                 : new RemoteException(message, false, failure);
     }
 

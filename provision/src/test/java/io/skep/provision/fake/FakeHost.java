@@ -99,7 +99,7 @@ public final class FakeHost implements Connection {
             changes.add(command.line());
         }
         if (hangingLine.equals(Optional.of(command.line()))) {
-            throw RemoteException.stillOpen("a command did not finish");
+            throw RemoteException.outcomeUnknown("a command did not finish");
         }
         return respond(command);
     }

@@ -94,7 +94,7 @@ class DetachedTest {
 
     @Test
     void reruns_a_command_whose_failure_was_reported() throws Exception {
-        Command command = script("[ -e /var/tmp/mended ] && exit 0; touch /var/tmp/mended; printf broken; exit 7");
+        Command command = script("[ -e /var/tmp/fixed ] && exit 0; touch /var/tmp/fixed; printf broken; exit 7");
 
         CommandResult first = connect("root").runDetached("failed", command, line -> {});
         CommandResult second = connect("root").runDetached("failed", command, line -> {});

@@ -46,7 +46,7 @@ public final class ApiVersionCheck {
             ApiVersion version, Schema schema, Entries spec, String path, List<String> unsupported) {
         for (Attribute attribute : schema.attributes()) {
             Value value = spec.get(attribute.name());
-            boolean isSet = !(value instanceof Value.Nothing) && !value.equals(attribute.otherwise());
+            boolean isSet = !(value instanceof Value.Nothing) && !value.equals(attribute.defaultValue());
             attribute
                     .since()
                     .filter(since -> isSet && ApiVersion.parse(since).compareTo(version) > 0)

@@ -54,12 +54,12 @@ public record NonDefaultValues(Map<String, Value> engineDefaults) {
     private boolean isNonDefault(String path, Attribute attribute, Value value) {
         boolean empty =
                 value instanceof Value.Nothing || value.equals(Entries.NONE) || value.equals(new Items(List.of()));
-        if (empty || value.equals(attribute.otherwise()) || value.equals(engineDefaults.get(path))) {
+        if (empty || value.equals(attribute.defaultValue()) || value.equals(engineDefaults.get(path))) {
             return false;
         }
         // Engines report an unset attribute as false, 0 or 0s, so these values count as unset if the schema has no
         // default.
-        return !(attribute.otherwise() instanceof Value.Nothing && isZero(value));
+        return !(attribute.defaultValue() instanceof Value.Nothing && isZero(value));
     }
 
     private static boolean isZero(Value value) {
@@ -71,8 +71,8 @@ public record NonDefaultValues(Map<String, Value> engineDefaults) {
         Entries result = body;
         for (Attribute attribute : schema.attributes()) {
             if (result.get(attribute.name()) instanceof Value.Nothing
-                    && !(attribute.otherwise() instanceof Value.Nothing)) {
-                result = result.with(attribute.name(), attribute.otherwise());
+                    && !(attribute.defaultValue() instanceof Value.Nothing)) {
+                result = result.with(attribute.name(), attribute.defaultValue());
             }
         }
         for (Nested block : schema.blocks()) {

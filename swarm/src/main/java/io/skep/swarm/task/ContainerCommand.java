@@ -47,7 +47,7 @@ public record ContainerCommand(String container, List<String> args) {
         }
         ObjectNode result = engine.getObject(ApiPath.to("/exec", id, "json"));
         if (result.path("Running").asBoolean(false)) {
-            throw RemoteException.stillOpen(
+            throw RemoteException.outcomeUnknown(
                     engine.host() + ": the output stream ended, but the command is still running");
         }
         return result.path("ExitCode").asInt(0);

@@ -107,7 +107,7 @@ public final class PlanningOptions {
         if (destroy && refreshOnly) {
             throw new UserError("-refresh-only and -destroy are mutually exclusive. Specify only one of them.");
         }
-        Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.USUAL;
+        Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.NORMAL;
         return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh);
     }
 

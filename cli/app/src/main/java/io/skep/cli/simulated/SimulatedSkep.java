@@ -27,6 +27,9 @@ public final class SimulatedSkep {
     private final Map<String, String> environment;
 
     /** The result of a command: its exit code, standard output and standard error. */
+    public record RunResult(int exit, String out, String err) {}
+
+    /** The former name of {@link RunResult}. */
     public record Left(int exit, String out, String err) {}
 
     /**
@@ -56,8 +59,8 @@ public final class SimulatedSkep {
         return new SimulatedSkep(directory, components, clock, variables);
     }
 
-    /** Runs a command, for example {@code type("apply", "-auto-approve")}. */
-    public Left type(String... args) {
+    /** Runs a command, for example {@code run("apply", "-auto-approve")}. */
+    public RunResult run(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandContext context = new CommandContext(
@@ -70,6 +73,12 @@ public final class SimulatedSkep {
                 () -> components);
         List<String> allArgs = new ArrayList<>(List.of("-chdir=" + directory));
         allArgs.addAll(List.of(args));
-        return new Left(Main.run(allArgs, context), out.toString(), err.toString());
+        return new RunResult(Main.run(allArgs, context), out.toString(), err.toString());
+    }
+
+    /** The former name of {@link #run}. */
+    public Left type(String... args) {
+        RunResult result = run(args);
+        return new Left(result.exit(), result.out(), result.err());
     }
 }

@@ -56,7 +56,7 @@ public record FieldsView(String path, String programName) {
     }
 
     private static String description(FieldDescription field) {
-        return field.meaning()
+        return field.description()
                 + field.since().map(version -> " (API " + version + ")").orElse("");
     }
 }

@@ -96,7 +96,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
             case Observed.Absent _ ->
                 cluster.state()
                                 .resource(address)
-                                .filter(resource -> resource.status() == ResourceStatus.MAKING)
+                                .filter(resource -> resource.status() == ResourceStatus.CREATING)
                                 .isPresent()
                         ? "not created"
                         : "missing";

@@ -30,7 +30,7 @@ public final class SshHostConnections implements HostConnections {
     }
 
     @Override
-    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
         Connection connection = connect(host, outputs, Duration.ZERO, _ -> {});
         return watching ? new PassiveConnection(host.label(), connection) : connection;
     }

@@ -87,7 +87,7 @@ public record HealthInputs(
     static boolean isCreated(State state, Address address) {
         return state.resource(address)
                 .filter(stored ->
-                        stored.status() != ResourceStatus.MAKING && stored.status() != ResourceStatus.REMOVING)
+                        stored.status() != ResourceStatus.CREATING && stored.status() != ResourceStatus.REMOVING)
                 .isPresent();
     }
 }

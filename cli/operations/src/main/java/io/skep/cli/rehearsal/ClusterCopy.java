@@ -135,7 +135,7 @@ public final class ClusterCopy implements AutoCloseable {
         Pace clock = simulated ? new FakePace() : real.clock();
         HostConnections hosts;
         if (simulated) {
-            SimulatedFleet fleet = SimulatedFleet.inMemory(dataDirectory(), clock, Fate.KIND);
+            SimulatedFleet fleet = SimulatedFleet.inMemory(dataDirectory(), clock, Fate.NONE);
             if (standIn) {
                 fleet.omitHardware();
             }
@@ -183,7 +183,7 @@ public final class ClusterCopy implements AutoCloseable {
     private void removeLabHosts() throws RemoteException, InterruptedException {
         Driver lab = Drivers.named("lab");
         Site site = new Site(ownership, directory, dataDirectory(), Entries.NONE, _ -> {});
-        for (Tagged host : lab.ours(site)) {
+        for (Tagged host : lab.listHosts(site)) {
             lab.destroy(site, host.tag());
         }
         // Destroying a host that does not exist removes a network that has no hosts left.

@@ -51,8 +51,8 @@ final class IsolatedConnections implements HostConnections {
     private final Map<Address, ReentrantLock> locks = new ConcurrentHashMap<>();
 
     @Override
-    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connections.look(host, outputs);
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connections.connectReadOnly(host, outputs);
     }
 
     @Override

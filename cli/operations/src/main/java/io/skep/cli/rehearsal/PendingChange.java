@@ -64,7 +64,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
             // The source of an earlier build is gone, so the copy gets the finished image instead.
             if (!address.isDeposed()
                     && !address.kind().equals(ImageType.KIND)
-                    && stored.status() != ResourceStatus.MAKING) {
+                    && stored.status() != ResourceStatus.CREATING) {
                 Entries spec = stored.spec();
                 if (stored.isPending()) {
                     differences.add(

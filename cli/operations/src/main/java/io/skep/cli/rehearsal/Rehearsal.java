@@ -113,8 +113,8 @@ public final class Rehearsal {
         };
         build(context, topology(before, Directives.NONE));
         reporter.hint("\nApplying the change to the copy.");
-        PlanOptions options =
-                new PlanOptions(List.of(), List.of(), replacements(before, after), PlanOptions.Mode.USUAL, false, true);
+        PlanOptions options = new PlanOptions(
+                List.of(), List.of(), replacements(before, after), PlanOptions.Mode.NORMAL, false, true);
         return apply(context, plan(context, topology(after, directives()), options));
     }
 

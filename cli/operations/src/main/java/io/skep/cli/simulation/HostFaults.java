@@ -82,11 +82,11 @@ final class HostFaults implements Fate {
             if (shouldInject("disk") && fleet.has(host)) {
                 fleet.fillDisk(host, true);
             }
-            if (shouldInject("reboot") && fleet.spares(host)) {
+            if (shouldInject("reboot") && fleet.canLose(host)) {
                 fleet.fillDisk(host, false);
                 fleet.reboot(host, REBOOT_DURATION);
             }
-            if (shouldInject("gone") && fleet.spares(host)) {
+            if (shouldInject("gone") && fleet.canLose(host)) {
                 fleet.vanish(host);
             }
             if (shouldInject("skew")

@@ -104,10 +104,10 @@ public final class RoutingConnections implements HostConnections {
     }
 
     @Override
-    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return SimulatedEndpoint.isSimulated(outputs)
-                ? fleet().look(host, outputs)
-                : delegate().look(host, outputs);
+                ? fleet().connectReadOnly(host, outputs)
+                : delegate().connectReadOnly(host, outputs);
     }
 
     @Override

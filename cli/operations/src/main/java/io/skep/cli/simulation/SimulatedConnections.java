@@ -13,8 +13,8 @@ import java.util.List;
 public record SimulatedConnections(SimulatedFleet fleet) implements HostConnections {
 
     @Override
-    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return fleet.look(host, outputs);
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return fleet.connectReadOnly(host, outputs);
     }
 
     @Override

@@ -121,7 +121,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
      */
     static SimulatedFleet load(
             Path dataDirectory, SortedMap<String, String> entries, SimulationStore store, Pace clock) {
-        return new SimulatedFleet(dataDirectory, entries, store, clock, Fate.KIND);
+        return new SimulatedFleet(dataDirectory, entries, store, clock, Fate.NONE);
     }
 
     /** Returns the machines, for use by the simulated driver. */
@@ -209,7 +209,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /** Repairs all hosts: makes them reachable again, clears full disks and removes clock skew. */
-    public synchronized void mend() {
+    public synchronized void repair() {
         hosts.values().forEach(host -> {
             host.setDiskFull(false);
             host.engine().skew(Duration.ZERO);
@@ -284,7 +284,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /** Returns whether the host exists and can go down without its swarm losing quorum. */
-    public boolean spares(String name) {
+    public boolean canLose(String name) {
         if (!has(name)) {
             return false;
         }
@@ -388,7 +388,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     @Override
-    public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Connection connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
         int machineNumber = SimulatedEndpoint.machineNumber(host, outputs);
         String name = SimulatedEndpoint.hostName(host, outputs);
         faultInjectorFor(machineNumber).before(name, "look");
@@ -431,7 +431,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         Instant deadline = clock.now().plus(BOOT_TIMEOUT);
         while (true) {
             try {
-                return look(host, outputs);
+                return connectReadOnly(host, outputs);
             } catch (RemoteException e) {
                 if (!e.retryable() || !clock.now().isBefore(deadline)) {
                     throw e;
@@ -444,5 +444,21 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     @Override
     public void close() {
         SimulatedMachines.close(dataDirectory, machinesSupplier);
+    }
+
+    /** The former name of {@link #repair}. */
+    public void mend() {
+        repair();
+    }
+
+    /** The former name of {@link #canLose}. */
+    public boolean spares(String name) {
+        return canLose(name);
+    }
+
+    /** The former name of {@link #connectReadOnly}. */
+    @Override
+    public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connectReadOnly(host, outputs);
     }
 }

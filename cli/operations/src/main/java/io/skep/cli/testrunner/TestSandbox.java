@@ -146,7 +146,7 @@ final class TestSandbox implements AutoCloseable {
     /** Stops injecting faults, makes every host reachable again, clears full disks and removes clock skew. */
     void clearFaults() {
         faults.end();
-        fleet.mend();
+        fleet.repair();
     }
 
     @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.ComposeKinds;
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ class EveryComposeFileTest {
      * own work.
      */
     private static String succeed(String... args) {
-        Left result = new SimulatedSkep(directory, Pace.real()).type(args);
+        RunResult result = new SimulatedSkep(directory, Pace.real()).run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }

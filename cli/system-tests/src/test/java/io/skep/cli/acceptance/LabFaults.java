@@ -41,7 +41,7 @@ final class LabFaults {
     private final EngineEvents events;
     private final List<FutureTask<Boolean>> pending = new CopyOnWriteArrayList<>();
     private final List<String> struck = new CopyOnWriteArrayList<>();
-    private volatile CountDownLatch mending = new CountDownLatch(1);
+    private volatile CountDownLatch repaired = new CountDownLatch(1);
 
     LabFaults(RandomLab lab, EngineEvents events) {
         this.lab = lab;
@@ -82,7 +82,7 @@ final class LabFaults {
     }
 
     /**
-     * Starts a fault, which lasts until {@link #mend} unless it ends by itself.
+     * Starts a fault, which lasts until {@link #repair} unless it ends by itself.
      *
      * @param verb a scenario's event, {@code split} for a partition that spares SSH and HTTP from this machine, or {@code
      *     drop} to close SSH connections
@@ -91,7 +91,7 @@ final class LabFaults {
         if (!verb.equals("drop")) {
             struck.add(host);
         }
-        CountDownLatch end = mending;
+        CountDownLatch end = repaired;
         switch (verb) {
             case "drop" -> lab.attempt(host, DROP_CONNECTIONS);
             case "vanish" -> lab.lab().docker("rm", "-fv", lab.container(host));
@@ -120,9 +120,9 @@ final class LabFaults {
     }
 
     /** Ends all faults, and waits until each struck host that still exists runs its engine. */
-    void mend() throws Exception {
-        mending.countDown();
-        mending = new CountDownLatch(1);
+    void repair() throws Exception {
+        repaired.countDown();
+        repaired = new CountDownLatch(1);
         for (FutureTask<Boolean> task : pending) {
             try {
                 task.get();

@@ -83,10 +83,10 @@ final class RealRun implements AutoCloseable {
                 shape = TopologyShape.parse(TAG.matcher(operation.argument())
                         .replaceAll(tag -> Integer.toString(1 + Integer.parseInt(tag.group()) % RandomLab.IMAGES)));
                 Optional<Result> result = apply(operation);
-                faults.mend();
+                faults.repair();
                 return result.isEmpty() || converge(result.get().exitCode() == 0);
             }
-            case "mend" -> faults.mend();
+            case "repair" -> faults.repair();
             // Every other partition leaves the host reachable for skep.
             case "cut" -> strike(commands % 2 == 0 ? "cut" : "split", operation.argument(), false);
             default -> strike(operation.verb(), operation.argument(), false);

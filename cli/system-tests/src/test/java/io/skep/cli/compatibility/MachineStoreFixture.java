@@ -70,7 +70,7 @@ final class MachineStoreFixture {
         };
         PrintWriter writer = new PrintWriter(output);
         FakePace clock = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
+        try (SimulatedWorld world = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.NONE)) {
             CommandContext commandContext = new CommandContext(
                     InputStream.nullInputStream(),
                     writer,

@@ -50,13 +50,13 @@ final class Project {
         clock.pause(duration);
     }
 
-    SimulatedSkep.Left execute(String... arguments) {
-        return new SimulatedSkep(directory, clock).with(environment).type(arguments);
+    SimulatedSkep.RunResult execute(String... arguments) {
+        return new SimulatedSkep(directory, clock).with(environment).run(arguments);
     }
 
     /** Runs a command that must end with the given exit code. */
-    SimulatedSkep.Left expectExit(int code, String... arguments) {
-        SimulatedSkep.Left result = execute(arguments);
+    SimulatedSkep.RunResult expectExit(int code, String... arguments) {
+        SimulatedSkep.RunResult result = execute(arguments);
         if (result.exit() != code) {
             throw new AssertionError("skep %s exited with %d, expected %d:%n%s%s"
                     .formatted(String.join(" ", arguments), result.exit(), code, result.out(), result.err()));

@@ -72,7 +72,7 @@ final class RecordRelease {
     private static List<String> jsonOutput(Project project) {
         List<String> lines = new ArrayList<>();
         for (String command : JSON_COMMANDS) {
-            SimulatedSkep.Left result = project.execute(command.split(" ", -1));
+            SimulatedSkep.RunResult result = project.execute(command.split(" ", -1));
             lines.add("$ skep " + command + " # exit " + result.exit());
             lines.addAll(JsonShape.of(result.out()));
         }

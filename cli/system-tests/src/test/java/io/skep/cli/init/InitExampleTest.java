@@ -3,7 +3,7 @@ package io.skep.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ class InitExampleTest {
 
     @Test
     void an_unknown_name_lists_the_examples() {
-        Left unknown = run("init", "-example", "quikstart");
+        RunResult unknown = run("init", "-example", "quikstart");
 
         assertThat(unknown.exit()).isEqualTo(1);
         assertThat(unknown.err()).contains("Did you mean \"quickstart\"?").contains(names());
@@ -113,7 +113,7 @@ class InitExampleTest {
     void nothing_is_written_when_a_conflicting_file_exists(String file) throws IOException {
         Files.writeString(directory.resolve(file), "mine");
 
-        Left refused = run("init", "-example", "shop");
+        RunResult refused = run("init", "-example", "shop");
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("already contains " + file, "-chdir=DIR init -example shop");
@@ -138,19 +138,19 @@ class InitExampleTest {
     @ParameterizedTest
     @ValueSource(strings = {"ssh://ann@192.0.2.1", "-out=other.hcl", "-managers=3"})
     void arguments_that_an_example_would_ignore_are_refused(String argument) {
-        Left refused = run("init", "-example", "simulated", argument);
+        RunResult refused = run("init", "-example", "simulated", argument);
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("-example cannot be combined");
         assertThat(directory).isEmptyDirectory();
     }
 
-    private Left run(String... arguments) {
-        return new SimulatedSkep(directory, new FakePace()).type(arguments);
+    private RunResult run(String... arguments) {
+        return new SimulatedSkep(directory, new FakePace()).run(arguments);
     }
 
     private String runSuccessfully(String... arguments) {
-        Left result = run(arguments);
+        RunResult result = run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }

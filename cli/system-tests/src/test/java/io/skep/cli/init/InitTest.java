@@ -3,7 +3,7 @@ package io.skep.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,15 +26,15 @@ class InitTest {
     }
 
     private String readValidatedTopology() throws IOException {
-        assertThat(skep.type("validate")).extracting(Left::exit).isEqualTo(0);
-        assertThat(skep.type("fmt", "-check")).extracting(Left::exit).isEqualTo(0);
+        assertThat(skep.run("validate")).extracting(RunResult::exit).isEqualTo(0);
+        assertThat(skep.run("fmt", "-check")).extracting(RunResult::exit).isEqualTo(0);
         return Files.readString(directory.resolve("topology.hcl"));
     }
 
     @Test
     void hosts_given_as_arguments_become_a_swarm() throws IOException {
-        Left result =
-                skep.type("init", "-key=~/.ssh/id", "ssh://ann@192.0.2.1:2222", "ann@192.0.2.2", "[2001:db8::3]:22");
+        RunResult result =
+                skep.run("init", "-key=~/.ssh/id", "ssh://ann@192.0.2.1:2222", "ann@192.0.2.2", "[2001:db8::3]:22");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -59,7 +59,7 @@ class InitTest {
     void does_not_overwrite_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("topology.hcl"), "swarm {}\n");
 
-        Left result = skep.type("init", "192.0.2.1");
+        RunResult result = skep.run("init", "192.0.2.1");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("File topology.hcl already exists");
@@ -87,7 +87,7 @@ class InitTest {
                   IdentityFile /home/me/.vagrant/machines/beta/virtualbox/private_key
                 """);
 
-        Left result = skep.type("init", "-vagrant=vagrant");
+        RunResult result = skep.run("init", "-vagrant=vagrant");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -122,7 +122,7 @@ class InitTest {
                 ansible_port=2223
                 """.replace("   ; no", ""));
 
-        Left result = skep.type("init", "-ansible=hosts.ini", "-managers=1");
+        RunResult result = skep.run("init", "-ansible=hosts.ini", "-managers=1");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -162,7 +162,7 @@ class InitTest {
                         ansible_user: "{{ someone }}"
                 """);
 
-        Left result = skep.type("init", "-ansible=hosts.yaml");
+        RunResult result = skep.run("init", "-ansible=hosts.yaml");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -178,26 +178,24 @@ class InitTest {
     void hosts_in_the_managers_group_become_managers() throws IOException {
         Files.writeString(directory.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
 
-        assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, including 1 manager");
+        assertThat(skep.run("init", "-ansible=hosts").out()).contains("4 hosts, including 1 manager");
         assertThat(hostBlock(readValidatedTopology(), "m1")).contains("\"manager\"");
     }
 
     @Test
     void invalid_input_is_reported_with_its_line_and_nothing_is_written() throws IOException {
         Files.writeString(directory.resolve("hosts"), "[web\nweb1\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: invalid section header");
+        assertThat(skep.run("init", "-ansible=hosts").err()).contains("hosts:1: invalid section header");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb[3:1]\n");
-        assertThat(skep.type("init", "-ansible=hosts").err())
-                .contains("hosts:2: the range [3:1] is empty or too large");
+        assertThat(skep.run("init", "-ansible=hosts").err()).contains("hosts:2: the range [3:1] is empty or too large");
         Files.writeString(directory.resolve("hosts"), "[web]\nweb1 port\n");
-        assertThat(skep.type("init", "-ansible=hosts").err())
-                .contains("hosts:2: \"port\" is not a variable assignment");
+        assertThat(skep.run("init", "-ansible=hosts").err()).contains("hosts:2: \"port\" is not a variable assignment");
         Files.writeString(directory.resolve("hosts"), "[a:children]\nb\n[b:children]\na\n[a]\nx\n");
-        assertThat(skep.type("init", "-ansible=hosts").err()).contains("contain each other in a cycle");
-        assertThat(skep.type("init").err()).contains("No hosts were specified.");
-        assertThat(skep.type("init", "-managers=2", "192.0.2.1").err())
+        assertThat(skep.run("init", "-ansible=hosts").err()).contains("contain each other in a cycle");
+        assertThat(skep.run("init").err()).contains("No hosts were specified.");
+        assertThat(skep.run("init", "-managers=2", "192.0.2.1").err())
                 .contains("Cannot choose 2 managers from only 1 host.");
-        assertThat(skep.type("init", "ssh://a b").err()).contains("is not a valid destination");
+        assertThat(skep.run("init", "ssh://a b").err()).contains("is not a valid destination");
         assertThat(directory.resolve("topology.hcl")).doesNotExist();
     }
 

@@ -80,7 +80,7 @@ final class LiveContract {
                 "the other host is unaffected",
                 driver.find(site, beta).filter(Found::ready).isPresent());
         driver.destroy(site, alpha);
-        site.say("ok: destroying a host twice succeeds");
+        site.progress("ok: destroying a host twice succeeds");
     }
 
     /** Destroys both hosts, and returns what is or may be left in the account. One failure does not stop the rest. */
@@ -98,7 +98,7 @@ final class LiveContract {
                 driver.find(site, tag(site, name))
                         .map(host -> "machine " + host.id())
                         .ifPresent(machine -> leftovers.add(name + ": " + machine));
-                driver.remains(site, tag(site, name)).ifPresent(remains -> leftovers.add(name + ": " + remains));
+                driver.leftovers(site, tag(site, name)).ifPresent(remains -> leftovers.add(name + ": " + remains));
             } catch (RemoteException | RuntimeException e) {
                 leftovers.add(name + " could not be read: " + e.getMessage());
             }
@@ -114,7 +114,7 @@ final class LiveContract {
                 driver.destroy(site, tag);
                 return;
             } catch (RemoteException e) {
-                if (!e.open() || !backoff.awaitNext()) {
+                if (!e.isOutcomeUnknown() || !backoff.awaitNext()) {
                     throw e;
                 }
             }
@@ -137,10 +137,10 @@ final class LiveContract {
     private boolean isForeignToAnotherLineage(String name) throws RemoteException, InterruptedException {
         Site other = new Site(
                 new Ownership(site.owner().topology(), UUID.randomUUID().toString()),
-                site.folder(),
-                site.ownFolder(),
+                site.directory(),
+                site.dataDirectory(),
                 site.settings(),
-                site.lines());
+                site.progressListener());
         try {
             driver.find(other, tag(other, name));
             return false;
@@ -153,7 +153,7 @@ final class LiveContract {
         if (!holds) {
             throw new Violation(expectation);
         }
-        site.say("ok: " + expectation);
+        site.progress("ok: " + expectation);
     }
 
     private static HostTag tag(Site site, String name) {

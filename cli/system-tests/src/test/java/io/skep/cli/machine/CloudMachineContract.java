@@ -100,7 +100,7 @@ abstract class CloudMachineContract<M extends MockCloud> {
         // Certificates are validated against the real clock.
         FakePace clock = new FakePace();
         clock.pause(Duration.between(clock.now(), Instant.now()));
-        simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), clock, Fate.NONE);
         Components simulated = Components.real().simulateAllHosts(simulation);
         cli = new MachineCliFixture(store)
                 .withEnv("HOME", directory.toString())
@@ -273,7 +273,7 @@ abstract class CloudMachineContract<M extends MockCloud> {
         }
 
         @Override
-        public Connection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        public Connection connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
             return connect(host, outputs);
         }
 

@@ -50,7 +50,7 @@ record ShellCloud(MachineCliFixture cli, SimulatedWorld simulation, MockTlsEngin
         // Certificates are validated against the real clock.
         FakePace clock = new FakePace();
         clock.pause(Duration.between(clock.now(), Instant.now()));
-        SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), clock, Fate.KIND);
+        SimulatedWorld simulation = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), clock, Fate.NONE);
         MachineCliFixture cli = new MachineCliFixture(store)
                 .withEnv("PATH", directory.toString())
                 .withEnv(

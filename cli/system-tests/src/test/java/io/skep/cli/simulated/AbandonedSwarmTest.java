@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +23,11 @@ class AbandonedSwarmTest {
     void dissolves_the_swarm_and_initializes_a_new_one_before_destroying_the_old_host() throws IOException {
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         applyWithManager(skep, "alpha");
-        assertThat(skep.type("state", "rm", "node.alpha").exit()).isZero();
+        assertThat(skep.run("state", "rm", "node.alpha").exit()).isZero();
 
         assertThat(applyWithManager(skep, "bravo"))
                 .containsSubsequence("Dissolve the swarm", "Initialize the swarm on bravo", "Destroy host alpha");
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     private String applyWithManager(SimulatedSkep skep, String manager) throws IOException {
@@ -39,7 +39,7 @@ class AbandonedSwarmTest {
                 }
                 swarm {}
                 """.formatted(manager));
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }

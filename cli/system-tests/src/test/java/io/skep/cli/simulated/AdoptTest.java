@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -126,13 +126,13 @@ class AdoptTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createUnlabeledSwarm() throws Exception {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology(FULL_TOPOLOGY);
         runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
@@ -162,12 +162,12 @@ class AdoptTest {
                 .contains("secret (1): unknown")
                 .contains("update.delay, update.order, update.parallelism")
                 .doesNotContain("left unchanged");
-        Left plan = skep.type("plan", "-concise");
+        RunResult plan = skep.run("plan", "-concise");
         assertThat(plan.err()).isEmpty();
         assertThat(plan.out()).contains("0 to add, 0 to change, 0 to destroy");
         String applyOutput = runSuccessfully("apply", "-auto-approve");
         assertThat(applyOutput).contains("0 added, 0 changed, 0 destroyed");
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(changeCount()).isEqualTo(changesBefore);
     }
 
@@ -206,7 +206,7 @@ class AdoptTest {
     void generated_files_are_formatted_and_omit_defaults() throws IOException {
         runSuccessfully("adopt");
 
-        assertThat(skep.type("fmt", "-check").out()).isEmpty();
+        assertThat(skep.run("fmt", "-check").out()).isEmpty();
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
                   driver "simulated" {}
 
@@ -240,7 +240,7 @@ class AdoptTest {
                 .containsSubsequence("Create secret", "Update service web", "Remove secret")
                 .doesNotContain("fresh-one");
         assertThat(swarm().objects("secrets")).hasSize(1);
-        assertThat(skep.type("plan", "-detailed-exitcode", "-var=password=fresh-one")
+        assertThat(skep.run("plan", "-detailed-exitcode", "-var=password=fresh-one")
                         .exit())
                 .isZero();
     }
@@ -251,7 +251,7 @@ class AdoptTest {
         String text = Files.readString(directory.resolve("adopted.hcl"));
         Files.writeString(directory.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
 
-        assertThat(skep.type("plan", "-concise").out()).contains("1 to add", "1 to destroy");
+        assertThat(skep.run("plan", "-concise").out()).contains("1 to add", "1 to destroy");
     }
 
     @Test
@@ -261,7 +261,7 @@ class AdoptTest {
 
         runSuccessfully("destroy", "-auto-approve");
 
-        assertThat(skep.type("state", "list").out()).isEmpty();
+        assertThat(skep.run("state", "list").out()).isEmpty();
     }
 
     @Test
@@ -291,7 +291,7 @@ class AdoptTest {
                 .replace("variable \"password\"", "variable \"other\"")
                 .replace("var.password", "var.other"));
 
-        Left result = skep.type("adopt", "-var=other=x");
+        RunResult result = skep.run("adopt", "-var=other=x");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("`skep adopt` requires a topology that contains only hosts");
@@ -302,7 +302,7 @@ class AdoptTest {
     void never_overwrites_an_existing_file() throws IOException {
         Files.writeString(directory.resolve("adopted.hcl"), "# mine\n");
 
-        Left result = skep.type("adopt");
+        RunResult result = skep.run("adopt");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("File adopted.hcl already exists");
@@ -310,7 +310,7 @@ class AdoptTest {
 
     @Test
     void changes_no_file_if_the_output_cannot_be_written() throws IOException {
-        Left result = skep.type("adopt", "-out=no/such/folder.hcl");
+        RunResult result = skep.run("adopt", "-out=no/such/folder.hcl");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(directory.resolve("main.hcl")).hasContent(HOSTS_ONLY);
@@ -320,7 +320,7 @@ class AdoptTest {
     void keeps_a_hosts_file_that_another_process_created_concurrently() throws IOException {
         Path hosts = Files.createSymbolicLink(directory.resolve("hosts.hcl"), Path.of("not-there-yet"));
 
-        Left result = skep.type("adopt", "-address=10.0.0.5");
+        RunResult result = skep.run("adopt", "-address=10.0.0.5");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("Cannot write", "hosts.hcl");
@@ -345,7 +345,7 @@ class AdoptTest {
                 .asString();
         swarm().byHand("nodes", id, node -> ((ObjectNode) node.path("Spec")).put("Availability", "drain"));
 
-        Left result = skep.type("adopt");
+        RunResult result = skep.run("adopt");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("The instances of host.worker have different node settings");
@@ -356,7 +356,7 @@ class AdoptTest {
     }
 
     private String runSuccessfully(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -19,13 +19,13 @@ class AuditTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createTwoHosts() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
@@ -41,15 +41,15 @@ class AuditTest {
                   engine {}
                 }
                 """);
-        Left applyResult = skep.type("apply", "-auto-approve");
+        RunResult applyResult = skep.run("apply", "-auto-approve");
         assertThat(applyResult.exit()).as(applyResult.out() + applyResult.err()).isZero();
     }
 
     @Test
     void a_hardened_host_passes_except_where_the_topology_overrides_a_setting() {
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
 
-        Left result = skep.type("audit");
+        RunResult result = skep.run("audit");
 
         assertThat(result.exit()).isEqualTo(1);
         String hardenedReport = result.out().substring(0, result.out().indexOf("hard: "));
@@ -66,7 +66,7 @@ class AuditTest {
 
     @Test
     void the_failed_flag_shows_only_failures() {
-        Left result = skep.type("audit", "-failed");
+        RunResult result = skep.run("audit", "-failed");
 
         assertThat(result.out()).contains(" fail ").doesNotContain(" pass  ", "by hand  ");
     }
@@ -75,7 +75,7 @@ class AuditTest {
     void an_unreachable_host_is_an_error() {
         world.cut("plain", Duration.ofHours(1));
 
-        Left result = skep.type("audit", "-json");
+        RunResult result = skep.run("audit", "-json");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out()).contains("{\"name\":\"plain\",\"reached\":false,\"why\":");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -27,7 +27,7 @@ class AutolockTest {
 
     AutolockTest(@TempDir Path directory) {
         this.directory = directory;
-        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         this.skep = new SimulatedSkep(directory, world, clock);
     }
 
@@ -166,7 +166,7 @@ class AutolockTest {
     }
 
     private String applyExpectingFailure() {
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.exit()).isNotZero();
         return result.out() + result.err();
     }
@@ -185,7 +185,7 @@ class AutolockTest {
     }
 
     private String runExpecting(int exitCode, String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
         return result.out() + result.err();
     }

@@ -3,7 +3,7 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.fake.FakePace;
@@ -231,7 +231,7 @@ class BuiltImagesTest {
         fleet.runSuccessfully("plan", "-out=saved");
         write("app/page", "3");
 
-        Left failed = fleet.run("apply", "saved");
+        RunResult failed = fleet.run("apply", "saved");
 
         assertThat(failed.exit()).isNotZero();
         assertThat(failed.out() + failed.err()).contains("changed after the plan was created");
@@ -408,7 +408,7 @@ class BuiltImagesTest {
                 }
                 """);
 
-        Left result = new SimulatedSkep(directory, new FakePace()).type("test");
+        RunResult result = new SimulatedSkep(directory, new FakePace()).run("test");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).contains("1 passed");

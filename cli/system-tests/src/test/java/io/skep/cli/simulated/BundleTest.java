@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -29,14 +29,14 @@ class BundleTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
     void createTopologyAndEngineArchive() throws Exception {
         world.close();
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         createEngineArchive();
@@ -49,34 +49,33 @@ class BundleTest {
 
     @Test
     void a_topology_with_a_missing_bundle_applies_once_the_bundle_is_created() {
-        Left planResult = skep.type("plan");
+        RunResult planResult = skep.run("plan");
         assertThat(planResult.exit()).isEqualTo(1);
         assertThat(planResult.err().replaceAll("\\s+", " "))
                 .contains("Unusable bundle", "engine.web (main.hcl:3:3)", "site.skepbundle does not exist");
 
-        Left bundleResult = skep.type("bundle", "-archive=docker-28.5.2.tgz");
+        RunResult bundleResult = skep.run("bundle", "-archive=docker-28.5.2.tgz");
         assertThat(bundleResult.exit()).as(bundleResult.err()).isZero();
         assertThat(bundleResult.out())
                 .startsWith("packing docker-28.5.2.tgz, 1 MB\n")
                 .endsWith("site.skepbundle (1 MB): the engine from docker-28.5.2.tgz and 0 images for amd64.\n");
 
-        Left applyResult = skep.type("apply", "-auto-approve");
+        RunResult applyResult = skep.run("apply", "-auto-approve");
         assertThat(applyResult.exit()).as(applyResult.err()).isZero();
         assertThat(applyResult.out()).contains("docker-28.5.2.tgz");
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void reports_what_cannot_be_bundled_before_writing_anything() throws IOException {
-        assertThat(skep.type("bundle").err()).contains("There is nothing to bundle", "-archive or -packages");
-        assertThat(skep.type("bundle", "-archive=docker-28.5.2.tgz", "-packages")
-                        .err())
+        assertThat(skep.run("bundle").err()).contains("There is nothing to bundle", "-archive or -packages");
+        assertThat(skep.run("bundle", "-archive=docker-28.5.2.tgz", "-packages").err())
                 .contains("a bundle contains only one engine");
 
         Files.writeString(
                 directory.resolve("main.hcl"),
                 "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
-        assertThat(skep.type("bundle").err())
+        assertThat(skep.run("bundle").err())
                 .contains("service.web (main.hcl:1:1) references image web@sha256:" + "ab".repeat(32) + " by digest");
         assertThat(directory.resolve("site.skepbundle")).doesNotExist();
     }

@@ -8,7 +8,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.simulated.CanaryField.Way;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.SecretDigest;
@@ -167,8 +167,8 @@ final class CanaryProject {
         return this;
     }
 
-    Left run(String command) {
-        Left left = new SimulatedSkep(directory, clock).with(ENVIRONMENT).type(command.split(" ", -1));
+    RunResult run(String command) {
+        RunResult left = new SimulatedSkep(directory, clock).with(ENVIRONMENT).run(command.split(" ", -1));
         printed.append("\n$ skep ")
                 .append(command)
                 .append('\n')

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.simulated.Fate;
@@ -52,7 +52,7 @@ class CanarySecretTest {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         log = directory.resolve("debug.log");
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock).with(Map.of("SKEP_LOG_PATH", log.toString()));
     }
 
@@ -76,7 +76,7 @@ class CanarySecretTest {
     void a_secret_that_a_crashing_task_prints_appears_in_no_report() {
         succeed("apply -auto-approve -var=password=canary-one");
         world.swarms().forEach(swarm -> swarm.crashes("web:1", "cannot log in with canary-two"));
-        Left failed = run("apply -auto-approve -var=password=canary-two");
+        RunResult failed = run("apply -auto-approve -var=password=canary-two");
         assertThat(failed.exit()).as(failed.out() + failed.err()).isNotZero();
         runReports(1);
 
@@ -103,13 +103,13 @@ class CanarySecretTest {
     }
 
     private String succeed(String command) {
-        Left result = run(command);
+        RunResult result = run(command);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }
 
-    private Left run(String command) {
-        Left result = skep.type(command.split(" ", -1));
+    private RunResult run(String command) {
+        RunResult result = skep.run(command.split(" ", -1));
         outputs.append(result.out()).append(result.err());
         return result;
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.simulated.CanaryField.Way;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -218,7 +218,7 @@ class CanaryTest {
     /** Applies a saved plan, which must recompute every value. Returns its errors, or the changes of the next plan. */
     private static String failureOf(CanaryProject project) {
         for (String command : List.of("plan -out=next.plan", "apply next.plan", "plan -detailed-exitcode")) {
-            Left left = project.run(command);
+            RunResult left = project.run(command);
             if (left.exit() != 0) {
                 return command + " exits with " + left.exit() + ": "
                         + PROBLEM.matcher(left.out() + left.err())
@@ -248,7 +248,7 @@ class CanaryTest {
         assertThat(project.run("plan -detailed-exitcode -out=next.plan").exit()).isEqualTo(2);
         Stream.of("show next.plan", "show -json next.plan", "show -html next.plan")
                 .forEach(project::run);
-        Left applied = project.run("apply next.plan");
+        RunResult applied = project.run("apply next.plan");
 
         assertThat((applied.out() + applied.err()).replaceAll("\\s+", " "))
                 .contains("snapshots and journals of generation 1 in", "Rotate");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -72,8 +72,8 @@ class CapacityShortagesTest {
         Drivers.register(new NoCapacityDriver());
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace clock = new FakePace();
-        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
-            Left result = new SimulatedSkep(directory, simulation, clock).type("apply", "-auto-approve");
+        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE)) {
+            RunResult result = new SimulatedSkep(directory, simulation, clock).run("apply", "-auto-approve");
 
             assertThat(result.exit()).isEqualTo(6);
             assertThat(result.out()).contains("  No m.large is available in north-1a (Exhausted)\n");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,11 +35,11 @@ class ComposeFilesTest {
         Files.writeString(directory.resolve("main.hcl"), HOSTS);
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
 
-        Left apply = skep.type("apply", "-auto-approve");
+        RunResult apply = skep.run("apply", "-auto-approve");
 
         assertThat(apply.exit()).as(apply.out() + apply.err()).isZero();
         assertThat(apply.out()).containsPattern("Create service " + kind + "[a-z-]*_");
-        Left secondPlan = skep.type("plan", "-detailed-exitcode");
+        RunResult secondPlan = skep.run("plan", "-detailed-exitcode");
         assertThat(secondPlan.out()).contains("No changes.");
         assertThat(secondPlan.exit()).isZero();
     }

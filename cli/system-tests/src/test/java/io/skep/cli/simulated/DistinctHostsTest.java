@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -30,8 +30,8 @@ class DistinctHostsTest {
     void rejects_duplicate_host_names_before_creating_either_host(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         FakePace clock = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
-            Left result = new SimulatedSkep(directory, world, clock).type("apply", "-auto-approve");
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE)) {
+            RunResult result = new SimulatedSkep(directory, world, clock).run("apply", "-auto-approve");
 
             assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
             assertThat(result.err().replaceAll("\\s+", " "))

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -19,13 +19,13 @@ class DoctorTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void writeTopologyWithTwoHosts() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
@@ -45,9 +45,9 @@ class DoctorTest {
 
     @Test
     void healthy_hosts_and_open_ports_are_shown_as_matrices() {
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
-        Left result = skep.type("doctor");
+        RunResult result = skep.run("doctor");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out())
@@ -67,31 +67,31 @@ class DoctorTest {
                 Files.readString(topology)
                         .replace("\"a\" {", "\"a\" {\ncount = 3")
                         .replace("\"b\" {", "\"b\" {\ncount = 12"));
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
         world.delay("a-2", Duration.ofMillis(150));
         world.delay("b-9", Duration.ofMillis(300));
         world.block("a-1");
 
-        Left result = skep.type("doctor", "-no-ports");
+        RunResult result = skep.run("doctor", "-no-ports");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out())
                 .containsPattern("from b-9 +300.4 +\\? +450.4")
                 .contains("and 2 more, none of them slower.", "Warning: a-0: a round trip to manager a-2 takes 150 ms")
                 .doesNotContain("to b-", "Warning: b-9", "Warning: a-2");
-        assertThat(skep.type("doctor", "-no-ports", "-json").out())
+        assertThat(skep.run("doctor", "-no-ports", "-json").out())
                 .contains(
                         "{\"from\":\"b-11\",\"to\":\"a-0\",\"round_trip_milliseconds\":0.400}",
                         "\"to\":\"a-1\",\"round_trip_milliseconds\":null");
-        assertThat(skep.type("doctor", "-no-ports", "-no-latency").out()).doesNotContain("Latency", "round trip");
+        assertThat(skep.run("doctor", "-no-ports", "-no-latency").out()).doesNotContain("Latency", "round trip");
     }
 
     @Test
     void an_unreachable_host_is_an_error() {
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         world.cut("b", Duration.ofHours(1));
 
-        Left result = skep.type("doctor", "-no-ports", "-json");
+        RunResult result = skep.run("doctor", "-no-ports", "-json");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out()).contains("{\"severity\":\"error\",\"check\":\"reach\",\"host\":\"b\"");
@@ -99,7 +99,7 @@ class DoctorTest {
 
     @Test
     void skips_hosts_that_do_not_exist_yet() {
-        Left result = skep.type("doctor");
+        RunResult result = skep.run("doctor");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).doesNotContain("from a");
@@ -109,9 +109,9 @@ class DoctorTest {
     void an_unfinished_apply_is_an_error() throws IOException {
         Path topology = directory.resolve("main.hcl");
         Files.writeString(topology, Files.readString(topology).replace("engine {}", "engine { version = \"99.1\" }"));
-        assertThat(skep.type("apply", "-auto-approve").exit()).isNotZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
 
-        Left result = skep.type("doctor", "-no-ports");
+        RunResult result = skep.run("doctor", "-no-ports");
 
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
         assertThat(result.out()).contains("Error: engine.a has an unfinished change");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -68,7 +68,7 @@ class DrainTest {
 
     private final List<String> replicaShortfalls = new ArrayList<>();
     private boolean monitoring;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
@@ -78,7 +78,7 @@ class DrainTest {
         world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ReplicaMonitor());
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         monitoring = true;
     }
 
@@ -89,7 +89,7 @@ class DrainTest {
 
     @Test
     void drain_moves_all_tasks_and_keeps_start_first_services_at_full_replicas() {
-        Left result = skep.type("drain", "delta", "host.worker[\"echo\"]");
+        RunResult result = skep.run("drain", "delta", "host.worker[\"echo\"]");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out())
@@ -99,15 +99,15 @@ class DrainTest {
                         "activate delta 'host.worker[\"echo\"]'");
         assertThat(tasksPerHost()).isEqualTo(Map.of("foxtrot", 6L));
         assertThat(replicaShortfalls).isEmpty();
-        assertThat(skep.type("drain", "delta").out()).contains("delta is already drained. Nothing to do.");
+        assertThat(skep.run("drain", "delta").out()).contains("delta is already drained. Nothing to do.");
     }
 
     @Test
     void the_next_plan_reports_a_manual_drain_and_apply_reverts_it() throws IOException {
-        skep.type("drain", "delta");
+        skep.run("drain", "delta");
 
-        Left plan = skep.type("plan");
-        Left status = skep.type("status");
+        RunResult plan = skep.run("plan");
+        RunResult status = skep.run("status");
         assertThat(unwrap(plan.out()))
                 .containsPattern("availability += \"drain\" -> \"active\"")
                 .contains("Manual drain will be reverted", "was drained by `skep drain` at 2")
@@ -118,62 +118,62 @@ class DrainTest {
                         "delta: its node was drained by `skep drain`: it has taken no tasks since 2",
                         " activate delta");
 
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         assertThat(availability("delta")).isEqualTo("active");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_drain_that_matches_the_topology_is_not_a_change() throws IOException {
-        skep.type("drain", "delta");
+        skep.run("drain", "delta");
         writeTopology(TOPOLOGY.replace(
                 "role   = \"worker\"",
                 "role   = \"worker\"\n    availability = each.key == \"delta\" ? \"drain\" : \"active\""));
 
-        assertThat(skep.type("plan").out()).contains("No changes.");
-        assertThat(skep.type("activate", "delta").out())
+        assertThat(skep.run("plan").out()).contains("No changes.");
+        assertThat(skep.run("activate", "delta").out())
                 .contains("delta is active again. The topology sets a different availability for delta");
     }
 
     @Test
     void rebalance_moves_tasks_to_a_reactivated_host() {
-        skep.type("drain", "delta");
+        skep.run("drain", "delta");
 
-        Left activated = skep.type("activate", "delta");
+        RunResult activated = skep.run("activate", "delta");
         assertThat(activated.exit()).as(activated.err()).isZero();
-        assertThat(skep.type("activate", "delta").out()).contains("already active");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("activate", "delta").out()).contains("already active");
+        assertThat(skep.run("plan").out()).contains("No changes.");
         assertThat(tasksPerHost()).isEqualTo(Map.of("echo", 3L, "foxtrot", 3L));
 
-        Left unapproved = skep.type("rebalance");
+        RunResult unapproved = skep.run("rebalance");
         assertThat(unapproved.exit()).isEqualTo(1);
         assertThat(unapproved.out())
                 .contains("~ service.web (start-first, 1 at a time): delta has 0, echo has 3, foxtrot has 3");
         assertThat(unapproved.err()).contains("rebalance -auto-approve");
-        assertThat(skep.type("rebalance", "web", "-json").out())
+        assertThat(skep.run("rebalance", "web", "-json").out())
                 .contains("{\"type\":\"rebalance\",\"services\":[{\"address\":\"service.web\"")
                 .contains("\"tasks\":{\"delta\":0,\"echo\":3,\"foxtrot\":3}");
 
-        Left rebalanced = skep.type("rebalance", "-auto-approve");
+        RunResult rebalanced = skep.run("rebalance", "-auto-approve");
         assertThat(rebalanced.exit()).as(rebalanced.err()).isZero();
         assertThat(rebalanced.out()).contains("Rebalance the tasks of service web", "Rebalanced 1 service.");
         assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 2L, "echo", 2L, "foxtrot", 2L));
 
         int changes = changeCount();
-        assertThat(skep.type("rebalance").out()).contains("evenly distributed", "No changes.");
+        assertThat(skep.run("rebalance").out()).contains("evenly distributed", "No changes.");
         assertThat(changeCount()).isEqualTo(changes);
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void rebalance_gives_up_after_three_attempts_if_the_swarm_keeps_an_uneven_placement() {
         swarm().favours(world.engine("delta").member().nodeId());
-        skep.type("drain", "echo");
-        skep.type("activate", "echo");
+        skep.run("drain", "echo");
+        skep.run("activate", "echo");
         assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 4L, "foxtrot", 2L));
 
-        Left first = skep.type("rebalance", "-auto-approve");
-        Left second = skep.type("rebalance", "-auto-approve");
+        RunResult first = skep.run("rebalance", "-auto-approve");
+        RunResult second = skep.run("rebalance", "-auto-approve");
 
         assertThat(first.exit()).as(first.out() + first.err()).isZero();
         assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 6L));
@@ -184,11 +184,11 @@ class DrainTest {
     @Test
     void refuses_a_drain_that_would_cost_a_service_tasks_unless_forced() throws IOException {
         writeTopology(TOPOLOGY + SSD_SERVICE);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         monitoring = false;
 
-        Left refused = skep.type("drain", "delta");
-        Left allWorkers = skep.type("drain", "delta", "echo", "foxtrot");
+        RunResult refused = skep.run("drain", "delta");
+        RunResult allWorkers = skep.run("drain", "delta", "echo", "foxtrot");
 
         assertThat(refused.exit()).isEqualTo(8);
         assertThat(unwrap(refused.err()))
@@ -200,7 +200,7 @@ class DrainTest {
         assertThat(allWorkers.err()).contains("no other node accepts tasks");
         assertThat(availability("delta")).isEqualTo("active");
 
-        Left forced = skep.type("drain", "delta", "-force");
+        RunResult forced = skep.run("drain", "delta", "-force");
         assertThat(forced.exit()).as(forced.err()).isZero();
         assertThat(availability("delta")).isEqualTo("drain");
     }
@@ -210,7 +210,7 @@ class DrainTest {
         // No node can pull the image, so replacement tasks fail to start.
         swarm().lacks(image());
 
-        Left refused = skep.type("drain", "delta");
+        RunResult refused = skep.run("drain", "delta");
         assertThat(refused.exit()).isEqualTo(6);
         assertThat(refused.out() + refused.err())
                 .contains("the replacements for the node's tasks did not start", "Fix the problem", " drain ");
@@ -218,21 +218,21 @@ class DrainTest {
         assertThat(replicaShortfalls).isEmpty();
 
         swarm().has(image());
-        assertThat(skep.type("drain", "delta").exit()).isZero();
-        assertThat(skep.type("plan").out()).contains("1 to change");
+        assertThat(skep.run("drain", "delta").exit()).isZero();
+        assertThat(skep.run("plan").out()).contains("1 to change");
     }
 
     @Test
     void rejects_unknown_hosts_and_services_and_invalid_flags() {
         swarm().makeByHand("services", EngineJson.object().put("Name", "theirs"));
 
-        assertThat(skep.type("drain", "zulu").err()).contains("Host zulu is not in the state", "delta, echo");
-        assertThat(skep.type("drain", "detla").err()).contains("Did you mean \"delta\"?");
-        assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("expected start-first, all or none");
-        assertThat(skep.type("rebalance", "wbe").err()).contains("Service wbe does not exist");
-        assertThat(skep.type("rebalance", "theirs").err())
+        assertThat(skep.run("drain", "zulu").err()).contains("Host zulu is not in the state", "delta, echo");
+        assertThat(skep.run("drain", "detla").err()).contains("Did you mean \"delta\"?");
+        assertThat(skep.run("drain", "delta", "-surge=some").err()).contains("expected start-first, all or none");
+        assertThat(skep.run("rebalance", "wbe").err()).contains("Service wbe does not exist");
+        assertThat(skep.run("rebalance", "theirs").err())
                 .contains("Cannot rebalance service theirs because skep does not manage it");
-        assertThat(skep.type("drain").exit()).isEqualTo(1);
+        assertThat(skep.run("drain").exit()).isEqualTo(1);
     }
 
     private FakeSwarm swarm() {

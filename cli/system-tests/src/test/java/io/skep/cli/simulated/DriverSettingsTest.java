@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class DriverSettingsTest {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 "host \"a\" {\n" + driver + "\nengine {}\nswarm { role = \"manager\" }\n}\nswarm { " + swarm + " }\n");
-        Left result = new SimulatedSkep(directory, new FakePace()).type("plan", "-refresh=false");
+        RunResult result = new SimulatedSkep(directory, new FakePace()).run("plan", "-refresh=false");
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class EnginePreflightTest {
     private Path directory;
 
     private final AtomicInteger restarts = new AtomicInteger();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
@@ -47,7 +47,7 @@ class EnginePreflightTest {
         });
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology("27.5", "");
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
         restarts.set(0);
     }
 
@@ -64,17 +64,17 @@ class EnginePreflightTest {
     void a_change_that_must_fail_is_refused(String version, String setting, String reason) throws IOException {
         writeTopology(version, setting);
 
-        assertRefused(skep.type("apply", "-auto-approve"), reason);
+        assertRefused(skep.run("apply", "-auto-approve"), reason);
 
         writeTopology("27.5", "");
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
     }
 
     @Test
     void the_refusal_says_what_the_checks_may_have_left_on_the_hosts() throws IOException {
         writeTopology("28.99", "");
 
-        assertThat(skep.type("apply", "-auto-approve").err().replaceAll("\\s+", " "))
+        assertThat(skep.run("apply", "-auto-approve").err().replaceAll("\\s+", " "))
                 .contains("No step of the plan was run", "refreshed package lists and left downloads on a, b, c.")
                 .doesNotContain("Nothing was changed");
     }
@@ -82,32 +82,31 @@ class EnginePreflightTest {
     @Test
     void a_saved_plan_is_checked_too() throws IOException {
         writeTopology("28.99", "");
-        skep.type("plan", "-out=saved");
+        skep.run("plan", "-out=saved");
 
-        assertRefused(skep.type("apply", "saved"), "Docker Engine 28.99 is not available");
+        assertRefused(skep.run("apply", "saved"), "Docker Engine 28.99 is not available");
     }
 
     @Test
     void does_not_replace_a_host_for_an_unavailable_version() throws IOException {
         writeTopology("28.99", "");
 
-        assertRefused(
-                skep.type("apply", "-auto-approve", "-replace=host.c"), "c: Docker Engine 28.99 is not available");
+        assertRefused(skep.run("apply", "-auto-approve", "-replace=host.c"), "c: Docker Engine 28.99 is not available");
     }
 
     @Test
     void detects_live_restore_in_an_existing_daemon_json_and_lets_the_topology_disable_it() throws Exception {
         world.write("c", DAEMON_JSON, "{\"live-restore\": true}");
-        Left doctor = skep.type("doctor");
+        RunResult doctor = skep.run("doctor");
         assertThat(doctor.exit()).isNotZero();
         assertThat(doctor.out()).contains("enables live-restore");
 
         writeTopology("28.5", "");
-        assertRefused(skep.type("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
+        assertRefused(skep.run("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
 
         writeTopology("27.5", "options = { live-restore = false }");
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        assertThat(skep.type("doctor").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("doctor").exit()).isZero();
     }
 
     @Test
@@ -116,7 +115,7 @@ class EnginePreflightTest {
                 HOSTS.stream().map(host -> world.file(host, DAEMON_JSON)).toList();
         writeTopology("27.5", "log_opts = { max-size = \"ten\" }");
 
-        Left result = skep.type("apply", "-auto-approve", "-skip-preflight");
+        RunResult result = skep.run("apply", "-auto-approve", "-skip-preflight");
 
         assertThat(result.exit()).as(result.out()).isEqualTo(6);
         assertThat(result.out() + result.err()).contains("cannot start a container", "invalid size: 'ten'");
@@ -124,15 +123,15 @@ class EnginePreflightTest {
                 .as("one restart with the new settings, one with the old")
                 .hasValue(2);
         assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON_JSON))).isEqualTo(before);
-        assertThat(skep.type("status").out()).doesNotContain("drain");
-        assertThat(skep.type("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
+        assertThat(skep.run("status").out()).doesNotContain("drain");
+        assertThat(skep.run("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
     }
 
-    private void assertRefused(Left result, String reason) {
+    private void assertRefused(RunResult result, String reason) {
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.err().replaceAll("\\s+", " ")).contains(reason);
         assertThat(restarts).hasValue(0);
-        assertThat(skep.type("status").out()).doesNotContain("drain");
+        assertThat(skep.run("status").out()).doesNotContain("drain");
     }
 
     private void writeTopology(String version, String setting) throws IOException {

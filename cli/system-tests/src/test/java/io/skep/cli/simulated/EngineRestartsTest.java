@@ -65,12 +65,12 @@ class EngineRestartsTest {
         try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, restartCounter)) {
             SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
             writeTopology(TOPOLOGY);
-            assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+            assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
             restartCount.set(0);
 
             writeTopology(TOPOLOGY.replace("engine {\n", "engine {\n    " + setting + "\n"));
-            String plan = skep.type("plan").out();
-            assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+            String plan = skep.run("plan").out();
+            assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine \"bravo\"");
             assertThat(plan.contains("engine.bravo, which restarts (the node is drained first and checked afterward)"))

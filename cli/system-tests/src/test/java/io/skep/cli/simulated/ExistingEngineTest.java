@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -54,12 +54,12 @@ class ExistingEngineTest {
     void the_first_plan_matches_what_apply_does(String setting, boolean restart, String overwritten)
             throws IOException {
         SimulatedSkep skep = createHostWithExistingConfig("engine {}");
-        assertThat(skep.type("state", "rm", "engine.a").exit()).isZero();
+        assertThat(skep.run("state", "rm", "engine.a").exit()).isZero();
         writeTopology("engine {\n" + setting + "\n}");
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
         restarts.set(0);
-        Left apply = skep.type("apply", "-auto-approve");
+        RunResult apply = skep.run("apply", "-auto-approve");
 
         String planOutput = plan.out() + plan.err();
         assertThat(apply.exit()).as(apply.out() + apply.err()).isZero();
@@ -74,7 +74,7 @@ class ExistingEngineTest {
         SimulatedSkep skep = createHostWithExistingConfig("");
         writeTopology("engine { insecure_registries = [\"new:5000\"] }");
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.out() + plan.err())
                 .contains(OVERWRITE, "old.example:5000")
@@ -86,7 +86,7 @@ class ExistingEngineTest {
         SimulatedSkep skep = createHostWithExistingConfig("engine {}");
         writeTopology("engine { log_driver = \"local\" }");
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.out() + plan.err()).contains(RESTART, "on a will restart because of log_driver");
     }
@@ -104,7 +104,7 @@ class ExistingEngineTest {
         });
         SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
         writeTopology(engine);
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
         world.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);
         return skep;
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -108,7 +108,7 @@ class ExpiryTest {
             succeed("apply", "-auto-approve");
             clock.pause(Duration.ofHours(9));
 
-            assertThat(skep.type("destroy", "-expired", "-auto-approve").exit()).isEqualTo(6);
+            assertThat(skep.run("destroy", "-expired", "-auto-approve").exit()).isEqualTo(6);
             assertThat(resources()).contains("host.alpha", "expiry.topology");
         }
     }
@@ -118,7 +118,7 @@ class ExpiryTest {
     void rejects_a_lifetime_that_is_not_a_positive_duration(String value) throws IOException {
         write(TOPOLOGY.replace("var.lifetime", value));
 
-        Left result = skep.type("validate");
+        RunResult result = skep.run("validate");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out() + result.err()).contains("main.hcl line 4", "positive duration");
@@ -150,19 +150,18 @@ class ExpiryTest {
     void a_failure_in_one_workspace_does_not_stop_the_others() throws IOException {
         write(TOPOLOGY.replace("var.lifetime", "skep.workspace == \"a\" ? \"never\" : \"1h\""));
 
-        Left result = skep.type("apply", "-auto-approve", "-workspace=a", "-workspace=b");
+        RunResult result = skep.run("apply", "-auto-approve", "-workspace=a", "-workspace=b");
 
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.out()).contains("1 succeeded, 1 did not", "a: exit code 1");
         assertThat(resourcesIn("b")).contains("host.alpha");
-        assertThat(skep.type("destroy", "-auto-approve", "-workspace=b,c").err())
-                .contains("\"c\" does not exist");
+        assertThat(skep.run("destroy", "-auto-approve", "-workspace=b,c").err()).contains("\"c\" does not exist");
         assertThat(resourcesIn("b")).contains("host.alpha");
     }
 
     private String resourcesIn(String workspace) {
         return skep.with(Map.of("SKEP_WORKSPACE", workspace))
-                .type("state", "list")
+                .run("state", "list")
                 .out();
     }
 
@@ -171,7 +170,7 @@ class ExpiryTest {
     }
 
     private String succeed(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }

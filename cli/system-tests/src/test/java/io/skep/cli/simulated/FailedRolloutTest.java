@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class FailedRolloutTest {
         Fleet fleet = new Fleet(directory, SERVICE_WITH_SECRET);
         fleet.swarm().crashes("till:2", "no table for tiger-lily-9");
         fleet.edit("till:1", "till:2");
-        Left result = fleet.run("apply", "-auto-approve");
+        RunResult result = fleet.run("apply", "-auto-approve");
         assertThat(result.exit()).isNotZero();
         assertThat(result.out())
                 .contains("| no table for (sensitive value)", "skep logs till")

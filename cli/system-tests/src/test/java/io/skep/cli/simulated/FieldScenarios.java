@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
@@ -150,7 +150,7 @@ public abstract class FieldScenarios {
             for (String phase : List.of("changed", "removed")) {
                 String modified = allFields.replace(sample.body("set", Map.of()), sample.body(phase, Map.of()));
                 Files.writeString(directory().resolve("main.hcl"), baseTopology() + "swarm {\n" + modified + "}\n");
-                Left refused = skep().type("plan");
+                RunResult refused = skep().run("plan");
                 assertThat(refused.exit()).as(sample.key() + " " + phase).isNotZero();
                 assertThat((refused.out() + refused.err()).replaceAll("\\s+", " "))
                         .contains("These settings are fixed when the swarm is initialized: "
@@ -249,9 +249,9 @@ public abstract class FieldScenarios {
             return "";
         }
         lastApplied = topology;
-        Left apply = skep().type("apply", "-auto-approve");
+        RunResult apply = skep().run("apply", "-auto-approve");
         assertThat(apply.exit()).as(phase + "\n" + apply.out() + apply.err()).isZero();
-        Left plan = skep().type("plan", "-detailed-exitcode", "-concise");
+        RunResult plan = skep().run("plan", "-detailed-exitcode", "-concise");
         assertThat(plan.exit()).as(phase + "\n" + plan.out() + plan.err()).isZero();
         return apply.out();
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -299,7 +299,7 @@ class FirewallTest {
     }
 
     private String run(int exitCode, String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -35,7 +35,7 @@ final class Fleet {
 
     /** Writes and applies a topology that consists of the hosts and the given blocks. */
     Fleet(Path directory, String blocks) throws IOException {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
         runSuccessfully("apply", "-auto-approve");
@@ -53,7 +53,7 @@ final class Fleet {
 
     /** Runs skep, asserts its exit code, and returns all output with whitespace collapsed to single spaces. */
     String runExpecting(int exitCode, String... arguments) {
-        Left result = skep.type(arguments);
+        RunResult result = skep.run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
@@ -62,7 +62,7 @@ final class Fleet {
         return world.swarms().iterator().next();
     }
 
-    Left run(String... arguments) {
-        return skep.type(arguments);
+    RunResult run(String... arguments) {
+        return skep.run(arguments);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -55,7 +55,7 @@ class HalfReplacedSecretTest {
                 applyWith(skep, "secret \"db\" { driver { name = \"two\" } }");
                 failureInjected = countdown.getAndSet(0) <= 0;
 
-                Left removed = applyWith(skep, "");
+                RunResult removed = applyWith(skep, "");
 
                 assertThat(removed.exit()).as(removed.out() + removed.err()).isZero();
                 assertThat(world.swarms())
@@ -64,8 +64,8 @@ class HalfReplacedSecretTest {
         }
     }
 
-    private Left applyWith(SimulatedSkep skep, String secret) throws IOException {
+    private RunResult applyWith(SimulatedSkep skep, String secret) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), HOST + secret);
-        return skep.type("apply", "-auto-approve");
+        return skep.run("apply", "-auto-approve");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ class HooksTest {
     }
 
     private String planOutput() {
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
         assertThat(plan.exit()).as(plan.err()).isZero();
         return plan.out() + plan.err();
     }
@@ -135,7 +135,7 @@ class HooksTest {
         create();
         write("fail-" + event, "");
 
-        Left failed = skep.type("apply", "-auto-approve", "-var=log_driver=local");
+        RunResult failed = skep.run("apply", "-auto-approve", "-var=log_driver=local");
 
         assertThat(failed.exit()).isEqualTo(6);
         assertThat(failed.out() + failed.err())
@@ -157,7 +157,7 @@ class HooksTest {
         write("fail-after_create", "");
         String more = "-var=workers=[\"w1\", \"w2\", \"w3\"]";
 
-        assertThat(skep.type("apply", "-auto-approve", more).exit()).isEqualTo(6);
+        assertThat(skep.run("apply", "-auto-approve", more).exit()).isEqualTo(6);
         Files.delete(directory.resolve("fail-after_create"));
         succeed("apply", "-auto-approve", more);
 
@@ -209,7 +209,7 @@ class HooksTest {
     void stops_a_command_at_its_time_limit() throws IOException {
         write("main.hcl", TOPOLOGY.replace("[\"sh\", \"hook.sh\"]", "[\"sleep\", \"600\"]\n  timeout = \"50ms\""));
 
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.out() + result.err()).contains("hook.record did not finish within 50ms");
@@ -244,7 +244,7 @@ class HooksTest {
     void rejects_an_invalid_hook(String attributes, String message) throws IOException {
         write("hook.hcl", "hook \"other\" {\non = [\"before_drain\"]\n" + attributes.replace(';', '\n') + "\n}\n");
 
-        Left result = skep.type("plan");
+        RunResult result = skep.run("plan");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat((result.out() + result.err()).replace('\n', ' ')).contains("hook.hcl line", message);
@@ -264,7 +264,7 @@ class HooksTest {
     }
 
     private String succeed(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }

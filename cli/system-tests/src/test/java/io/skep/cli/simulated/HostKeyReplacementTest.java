@@ -6,7 +6,7 @@ import io.skep.cli.Main;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulation.FakeSshd;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.cli.terminal.Terminal;
@@ -67,7 +67,7 @@ class HostKeyReplacementTest {
 
     @BeforeEach
     void write_the_topology() throws IOException {
-        fleet = SimulatedFleet.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        fleet = SimulatedFleet.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         Drivers.register(new ExposingDriver());
         writeTopology("engine {}");
     }
@@ -205,7 +205,7 @@ class HostKeyReplacementTest {
                 .doesNotContain(sshd.firstKey());
 
         sshd.impersonate(true);
-        Left plan = run("plan");
+        RunResult plan = run("plan");
         assertThat((plan.out() + plan.err()).replaceAll("\\s+", " ")).contains("host key is not trusted");
         sshd.impersonate(false);
     }
@@ -264,12 +264,12 @@ class HostKeyReplacementTest {
     }
 
     private String skep(String... args) {
-        Left result = run(args);
+        RunResult result = run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }
 
-    private Left run(String... args) {
+    private RunResult run(String... args) {
         Components real = Components.real();
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -284,12 +284,12 @@ class HostKeyReplacementTest {
                         real.resourceTypes(), real.blocks(), real.rules(), (_, _) -> new VerifiedConnections()));
         int exit = Main.run(
                 Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
-        return new Left(exit, out.toString(), err.toString());
+        return new RunResult(exit, out.toString(), err.toString());
     }
 
     private final class VerifiedConnections implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
             return connect(host, outputs);
         }
 
@@ -342,10 +342,10 @@ class HostKeyReplacementTest {
         }
 
         @Override
-        public List<Tagged> ours(Site site) {
+        public List<Tagged> listHosts(Site site) {
             // The registry outlives this test, and other tests' hosts are not this driver's.
-            return site.ownFolder().startsWith(directory)
-                    ? simulated.ours(site).stream()
+            return site.dataDirectory().startsWith(directory)
+                    ? simulated.listHosts(site).stream()
                             .map(host -> new Tagged(host.tag(), withFirstKey(host.host())))
                             .toList()
                     : List.of();

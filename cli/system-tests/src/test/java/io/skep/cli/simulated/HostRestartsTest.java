@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -95,7 +95,7 @@ class HostRestartsTest {
 
     private final List<String> reboots = new ArrayList<>();
     private boolean rebootsHosts;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
@@ -106,7 +106,7 @@ class HostRestartsTest {
         world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RebootRecorder());
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
-        assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         reboots.clear();
         writeTopology(TOPOLOGY.replace("memory = 1", "memory = 2"));
     }
@@ -118,8 +118,8 @@ class HostRestartsTest {
 
     @Test
     void drains_each_host_before_its_reboot_and_reactivates_it_before_the_next() {
-        Left plan = skep.type("plan", "-full");
-        Left resized = skep.type("apply", "-auto-approve", "-parallelism=1");
+        RunResult plan = skep.run("plan", "-full");
+        RunResult resized = skep.run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
                 .contains(
@@ -133,7 +133,7 @@ class HostRestartsTest {
                         "charlie while [charlie] are drained",
                         "alpha while [alpha] are drained");
         assertThat(drainedHosts()).isEmpty();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
@@ -143,7 +143,7 @@ class HostRestartsTest {
         rebootsHosts = true;
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            Left failed = skep.type("apply", "-auto-approve", "-parallelism=1");
+            RunResult failed = skep.run("apply", "-auto-approve", "-parallelism=1");
 
             assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
             assertThat(failed.out() + failed.err()).contains("delta: Docker Engine cannot start containers");
@@ -154,7 +154,7 @@ class HostRestartsTest {
         world.write("delta", DAEMON_JSON, "{}");
         world.reboot("delta", Duration.ZERO);
 
-        assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         assertThat(reboots).hasSize(5);
         assertThat(drainedHosts()).isEmpty();
     }
@@ -162,7 +162,7 @@ class HostRestartsTest {
     @Test
     void refuses_to_reboot_managers_without_waiting_for_them_and_suggests_a_command() {
         for (String flag : List.of("-target=host.manager", "-refresh=false")) {
-            Left refused = skep.type("apply", "-auto-approve", flag);
+            RunResult refused = skep.run("apply", "-auto-approve", flag);
 
             assertThat(refused.exit()).as(flag).isNotZero();
             assertThat(refused.err().replaceAll("\\s+", " "))

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.EngineJson;
@@ -37,13 +37,13 @@ class ImagesTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createSwarm() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), FLEET);
         runSuccessfully("apply", "-auto-approve");
@@ -96,7 +96,7 @@ class ImagesTest {
         setNodePlatformsToAmd64();
         world.engine("m").registry().stubImage(IMAGE, FIRST_DIGEST, "linux/s390x");
 
-        Left refused = skep.type("plan");
+        RunResult refused = skep.run("plan");
 
         assertThat(refused.exit()).isNotZero();
         assertThat(refused.out() + refused.err())
@@ -114,7 +114,7 @@ class ImagesTest {
     }
 
     private String runSuccessfully(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }

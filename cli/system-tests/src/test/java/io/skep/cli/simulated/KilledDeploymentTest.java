@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
@@ -111,7 +111,7 @@ class KilledDeploymentTest {
 
         private boolean killAndResume(String command) {
             killer.lifetime = ProcessLifetime.killedAt(killPoint);
-            skep.type(command, "-auto-approve");
+            skep.run(command, "-auto-approve");
             boolean killed = killer.lifetime.hasEnded();
             killer.lifetime = ProcessLifetime.unlimited();
             succeed(command, "-auto-approve");
@@ -119,7 +119,7 @@ class KilledDeploymentTest {
         }
 
         private void succeed(String... args) {
-            Left result = skep.type(args);
+            RunResult result = skep.run(args);
             assertThat(result.exit())
                     .as("%s after a kill at %d:%n%s%s", args[0], killPoint, result.out(), result.err())
                     .isZero();

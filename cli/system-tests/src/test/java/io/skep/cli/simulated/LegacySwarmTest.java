@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.EngineJson;
@@ -81,13 +81,13 @@ class LegacySwarmTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void setUp() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         writeTopology(LEGACY);
     }
@@ -187,7 +187,7 @@ class LegacySwarmTest {
             writeTopology(SWARM_MODE);
 
             killer.lifetime = ProcessLifetime.killedAt(killPoint);
-            skep.type("apply", "-auto-approve");
+            skep.run("apply", "-auto-approve");
             killed = killer.lifetime.hasEnded();
             killer.lifetime = ProcessLifetime.unlimited();
 
@@ -213,7 +213,7 @@ class LegacySwarmTest {
         world.engine("alpha").clusterStore("consul://10.9.9.9:8500");
         writeTopology(SWARM_MODE);
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
         assertThat(plan.exit()).isEqualTo(8);
         assertThat(unwrap(plan.err()))
                 .contains("Engine is incompatible with swarm mode")
@@ -222,7 +222,7 @@ class LegacySwarmTest {
 
         writeTopology(
                 SWARM_MODE.replace("engine {}", "engine { options = { cluster-store = \"consul://10.9.9.9:8500\" } }"));
-        assertThat(unwrap(skep.type("plan").err()))
+        assertThat(unwrap(skep.run("plan").err()))
                 .contains("the options of engine.alpha (main.hcl:10:3) include cluster-store")
                 .contains("Remove these options");
     }
@@ -231,7 +231,7 @@ class LegacySwarmTest {
     void detects_imports_and_migrates_a_docker_machine_swarm() throws IOException {
         createDockerMachineSwarm();
 
-        Left doctor = skep.type("doctor", "-no-ports");
+        RunResult doctor = skep.run("doctor", "-no-ports");
         assertThat(doctor.exit()).as(doctor.out() + doctor.err()).isZero();
         assertThat(doctor.out())
                 .containsPattern("alpha +manager +swarm-agent-master \\(unmanaged\\) +running")
@@ -279,7 +279,7 @@ class LegacySwarmTest {
                   }
                 """));
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
         assertThat(unwrap(plan.err())).contains("import { to = legacy_swarm.alpha, id = \"swarm-agent-master\" }");
@@ -307,14 +307,14 @@ class LegacySwarmTest {
                   }
                 }
                 """);
-        assertThat(unwrap(skep.type("validate").err()))
+        assertThat(unwrap(skep.run("validate").err()))
                 .contains("main.hcl line 7", "host.alpha has role = \"agent\" but also agent = false.")
                 .contains("main.hcl line 9", "host.alpha has the invalid flag \"--replication\" in options.")
                 .contains(
                         "main.hcl line 14",
                         "host.bravo is configured to join a legacy swarm, but has no engine block.");
         writeTopology(LEGACY.replace("consul://10.9.9.9:8500/swarm", "117c8d19").replace("binpack", "fill"));
-        assertThat(unwrap(skep.type("validate").err()))
+        assertThat(unwrap(skep.run("validate").err()))
                 .contains("main.hcl line 8", "a discovery URL such as")
                 .contains("main.hcl line 18", "binpack");
     }
@@ -388,7 +388,7 @@ class LegacySwarmTest {
     }
 
     private void assertNoChanges() {
-        Left plan = skep.type("plan", "-detailed-exitcode");
+        RunResult plan = skep.run("plan", "-detailed-exitcode");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
     }
 
@@ -397,7 +397,7 @@ class LegacySwarmTest {
     }
 
     private String runSuccessfully(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }

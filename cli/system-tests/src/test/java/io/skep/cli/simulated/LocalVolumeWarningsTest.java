@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class LocalVolumeWarningsTest {
 
     @BeforeEach
     void createEmptyFleet() {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
     }
 
     @AfterEach
@@ -133,12 +133,12 @@ class LocalVolumeWarningsTest {
         return topology;
     }
 
-    private Left run(String... arguments) {
-        return new SimulatedSkep(directory, world, clock).type(arguments);
+    private RunResult run(String... arguments) {
+        return new SimulatedSkep(directory, world, clock).run(arguments);
     }
 
     private String runSuccessfully(String... arguments) {
-        Left result = run(arguments);
+        RunResult result = run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }

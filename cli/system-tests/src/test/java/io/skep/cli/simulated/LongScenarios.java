@@ -56,7 +56,7 @@ public final class LongScenarios {
                     !disturbed && random.nextInt(4) == 0 ? pick(FAULTS) + ",seed=" + random.nextInt(1_000_000) : "";
             operations.add(new Operation("apply", Operation.apply(shape).argument(), kill, faults));
             if (disturbed || !faults.isEmpty()) {
-                operations.add(new Operation("mend", "", 0, ""));
+                operations.add(new Operation("repair", "", 0, ""));
             }
         }
         return new Scenario(operations);

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -54,18 +54,18 @@ class MonitoringTest {
     @BeforeEach
     void setUp(@TempDir Path directory) throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
     }
 
     private void apply() {
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
     }
 
     private String metrics() {
-        Left result = skep.type("status", "-prometheus");
+        RunResult result = skep.run("status", "-prometheus");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines()).allMatch(line -> line.matches("# (HELP|TYPE) .*|skep_\\w+\\{.*} -?\\d+"));
@@ -124,12 +124,12 @@ class MonitoringTest {
     void a_stopped_manager_is_down_until_it_is_started() {
         apply();
 
-        assertThat(skep.type("stop", "c", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("stop", "c", "-auto-approve").exit()).isZero();
         assertThat(shortMetrics())
                 .contains("skep_swarm_quorum_margin 0\n", "skep_host_up{host=\"c\",address=\"host.m[\\\"c\\\"]\"} 0\n");
-        assertThat(skep.type("doctor", "-no-ports").out()).contains(" start c\n");
+        assertThat(skep.run("doctor", "-no-ports").out()).contains(" start c\n");
 
-        Left started = skep.type("start", "c", "-auto-approve");
+        RunResult started = skep.run("start", "c", "-auto-approve");
         assertThat(started.exit()).as(started.out() + started.err()).isZero();
         assertThat(shortMetrics()).contains("skep_swarm_quorum_margin 1\n");
     }
@@ -155,8 +155,8 @@ class MonitoringTest {
 
     @Test
     void refuses_flags_that_would_mix_other_output_in() {
-        assertThat(skep.type("status", "-prometheus", "-json").err()).contains("either -prometheus or -json");
-        assertThat(skep.type("status", "-prometheus", "-all-workspaces").err()).contains("describes one workspace");
+        assertThat(skep.run("status", "-prometheus", "-json").err()).contains("either -prometheus or -json");
+        assertThat(skep.run("status", "-prometheus", "-all-workspaces").err()).contains("describes one workspace");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.ApiPath;
@@ -57,19 +57,19 @@ class NetworksTest {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
     }
 
-    private Left applyWithSettings(String settings) throws IOException {
+    private RunResult applyWithSettings(String settings) throws IOException {
         writeTopology(settings);
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.err()).isEmpty();
         assertThat(result.exit()).isZero();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
         return result;
     }
 
     @Test
     void replaces_a_network_that_is_missing_from_the_state() throws IOException {
         applyWithSettings("");
-        assertThat(skep.type("state", "rm", "network.front").exit()).isZero();
+        assertThat(skep.run("state", "rm", "network.front").exit()).isZero();
 
         assertThat(applyWithSettings("mtu = 1400").out()).contains("Remove network front (deposed)");
     }
@@ -92,13 +92,13 @@ class NetworksTest {
         applyWithSettings("");
 
         writeTopology(setting);
-        assertThat(skep.type("plan").out())
+        assertThat(skep.run("plan").out())
                 .contains("network.front must be replaced")
                 .contains("service.db will be updated in place", "service.web will be updated in place")
                 .contains("Plan: 1 to add, 2 to change, 1 to destroy.");
         assertThat(applyWithSettings(setting).out()).doesNotContain("Remove service");
         assertThat(applyWithSettings("").out()).doesNotContain("Remove service");
-        assertThat(skep.type("destroy", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("destroy", "-auto-approve").err()).isEmpty();
     }
 
     @Test
@@ -106,7 +106,7 @@ class NetworksTest {
         applyWithSettings("subnet = \"10.9.0.0/24\"");
 
         writeTopology("subnet = \"10.9.0.0/24\"\n  attachable = true");
-        assertThat(skep.type("plan").out())
+        assertThat(skep.run("plan").out())
                 .contains("service.web must be replaced")
                 .containsIgnoringWhitespaces("both networks would use the")
                 .containsIgnoringWhitespaces("These services stop in the meantime: service.db, service.web.");
@@ -119,7 +119,7 @@ class NetworksTest {
     void refuses_a_subnet_that_is_too_small_and_reports_its_location() throws IOException {
         writeTopology("subnet = \"10.9.0.0/29\"");
 
-        Left result = skep.type("plan");
+        RunResult result = skep.run("plan");
 
         assertThat(result.exit()).isEqualTo(8);
         assertThat(result.err())
@@ -130,7 +130,7 @@ class NetworksTest {
     @Test
     void maintains_a_config_network_on_each_node_for_the_networks_that_use_it() throws Exception {
         FakePace clock = new FakePace();
-        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         String topology = """
                 skep { name = "shop" }
@@ -161,25 +161,25 @@ class NetworksTest {
         applyAndVerify(topology);
 
         new EngineApi("w", simulation.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
-        assertThat(skep.type("plan").out()).contains("config_network.lan", "hosts");
+        assertThat(skep.run("plan").out()).contains("config_network.lan", "hosts");
         applyAndVerify(topology);
         assertThat(findLocalNetwork(simulation, "w")).isPresent();
 
-        Left subnetChange = applyAndVerify(topology.replace("192.168.7.0/24", "192.168.8.0/24"));
+        RunResult subnetChange = applyAndVerify(topology.replace("192.168.7.0/24", "192.168.8.0/24"));
         assertThat(subnetChange.out()).contains("config_network.lan", "network.front");
         assertThat(findLocalNetwork(simulation, "m").orElseThrow().toString()).contains("192.168.8.0/24");
 
         applyAndVerify(topology.replace("subnet  =", "hosts   = [host.m]\nsubnet  =")
                 .replace("192.168.7.0/24", "192.168.8.0/24"));
         assertThat(findLocalNetwork(simulation, "w")).isEmpty();
-        assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
     }
 
-    private Left applyAndVerify(String topology) throws IOException {
+    private RunResult applyAndVerify(String topology) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology);
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        Left plan = skep.type("plan", "-detailed-exitcode");
+        RunResult plan = skep.run("plan", "-detailed-exitcode");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
         return result;
     }

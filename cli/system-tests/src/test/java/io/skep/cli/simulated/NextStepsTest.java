@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -45,10 +45,10 @@ class NextStepsTest {
     void a_step_that_many_errors_share_is_said_once_with_the_users_invocation() throws IOException {
         loseQuorum(3);
 
-        assertThat(skep.type("plan").err())
+        assertThat(skep.run("plan").err())
                 .containsOnlyOnce("swarm recover")
                 .endsWith("  skep -chdir=" + directory + " swarm recover\n");
-        assertThat(skep.type("plan", "-json").out().lines().filter(line -> line.contains("[\"swarm\",\"recover\"]")))
+        assertThat(skep.run("plan", "-json").out().lines().filter(line -> line.contains("[\"swarm\",\"recover\"]")))
                 .anyMatch(line -> line.contains("\"type\":\"diagnostic\""))
                 .last()
                 .asString()
@@ -59,10 +59,10 @@ class NextStepsTest {
     void an_error_without_a_step_of_its_own_gets_a_general_one() throws IOException {
         Files.writeString(directory.resolve("main.hcl"), "host {");
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.err()).endsWith("Next step:\n  Fix the error, then run the command again.\n");
-        assertThat(skep.type("destroy", "-json", "-auto-approve").out()).contains("\"type\":\"manual\"");
+        assertThat(skep.run("destroy", "-json", "-auto-approve").out()).contains("\"type\":\"manual\"");
     }
 
     @Test
@@ -73,12 +73,12 @@ class NextStepsTest {
     private int requestsOfAPlan(int networks) throws IOException {
         loseQuorum(networks);
         requestsToLostManager.set(0);
-        assertThat(skep.type("plan", "-parallelism=1").err()).contains("lost quorum");
+        assertThat(skep.run("plan", "-parallelism=1").err()).contains("lost quorum");
         return requestsToLostManager.get();
     }
 
     private void loseQuorum(int networks) throws IOException {
-        world.mend();
+        world.repair();
         Files.writeString(directory.resolve("main.hcl"), """
                 skep { name = "shop" }
                 host "m" {
@@ -89,7 +89,7 @@ class NextStepsTest {
                 }
                 network "n" { count = %d }
                 """.formatted(networks));
-        Left apply = skep.type("apply", "-auto-approve");
+        RunResult apply = skep.run("apply", "-auto-approve");
         assertThat(apply.exit()).as(apply.err()).isZero();
         world.cut("m-1", Duration.ofDays(1));
         world.cut("m-2", Duration.ofDays(1));

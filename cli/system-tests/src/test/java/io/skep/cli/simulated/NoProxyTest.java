@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ class NoProxyTest {
 
     private String validate(String proxy) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("PROXY", proxy));
-        Left result = new SimulatedSkep(directory, new FakePace()).type("validate");
+        RunResult result = new SimulatedSkep(directory, new FakePace()).run("validate");
         assertThat(result.exit()).as(result.err()).isZero();
         return (result.out() + result.err()).replaceAll("[\\s│]+", " ");
     }

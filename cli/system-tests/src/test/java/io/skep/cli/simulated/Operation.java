@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
  *
  * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
  *     saved}), an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), or
- *     {@code mend}, which ends all faults
+ *     {@code repair}, which ends all faults
  * @param argument a shape or a host name
  * @param kill the number of the event at which the process is killed; 0 never kills it, and a negative number counts
  *     only state writes

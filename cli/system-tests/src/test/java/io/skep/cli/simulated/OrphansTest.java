@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -39,17 +39,17 @@ class OrphansTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
     void create_two_hosts() throws IOException {
         simulation.close();
         FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
@@ -59,16 +59,16 @@ class OrphansTest {
 
     @Test
     void does_not_list_hosts_that_are_in_the_state() {
-        assertThat(skep.type("orphans").out())
+        assertThat(skep.run("orphans").out())
                 .contains("No orphans. Every host found with the topology tag \"shop\" is in the state.");
-        assertThat(skep.type("orphans", "-json").out()).contains("\"orphans\":[]");
+        assertThat(skep.run("orphans", "-json").out()).contains("\"orphans\":[]");
     }
 
     @Test
     void lists_the_hosts_of_a_lost_state_and_destroys_them_on_request() throws IOException {
         String lineage = loseState();
 
-        Left listing = skep.type("orphans");
+        RunResult listing = skep.run("orphans");
         assertThat(listing.exit()).as(listing.err()).isZero();
         // The hosts were created concurrently, so either can have the first ID.
         assertThat(listing.out().lines())
@@ -76,33 +76,33 @@ class OrphansTest {
                 .anyMatch(line -> line.matches("host.web\\[\"echo\"\\] +echo +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.endsWith(" orphans -destroy=" + lineage));
 
-        Left unapproved = skep.type("orphans", "-destroy=" + lineage);
+        RunResult unapproved = skep.run("orphans", "-destroy=" + lineage);
         assertThat(unapproved.exit()).isEqualTo(1);
         assertThat(unapproved.out()).contains("2 to destroy");
         assertThat(unapproved.err()).contains("-destroy=" + lineage + " -auto-approve");
         assertThat(simulation.machines().all()).hasSize(2);
 
-        Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
+        RunResult destroyed = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
         assertThat(destroyed.out()).contains("Destroyed 2 hosts.");
         assertThat(simulation.machines().all()).isEmpty();
-        assertThat(skep.type("orphans", "-destroy=" + lineage).out()).contains("Nothing to do.");
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("orphans", "-destroy=" + lineage).out()).contains("Nothing to do.");
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     @Test
     void apply_ignores_hosts_of_another_state_with_the_same_topology_name() throws IOException {
         String lineage = loseState();
         Files.writeString(directory.resolve("main.hcl"), "skep { name = \"shop\" }\n");
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
 
-        assertThat(skep.type("orphans", "-json").out()).contains("\"lineage\":\"" + lineage + "\"");
+        assertThat(skep.run("orphans", "-json").out()).contains("\"lineage\":\"" + lineage + "\"");
         assertThat(simulation.machines().all()).hasSize(2);
     }
 
     @Test
     void refuses_to_destroy_the_lineage_of_the_current_state() throws IOException {
-        Left refused = skep.type("orphans", "-destroy=" + lineage(), "-auto-approve");
+        RunResult refused = skep.run("orphans", "-destroy=" + lineage(), "-auto-approve");
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("That lineage belongs to the current state", " destroy`.\n");
@@ -111,27 +111,27 @@ class OrphansTest {
 
     @Test
     void does_not_list_destroy_or_recover_hosts_of_another_workspace() throws IOException {
-        assertThat(skep.type("destroy", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("destroy", "-auto-approve").err()).isEmpty();
         // This is the name that topology "shop" has in workspace "staging".
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         String lineage = lineage();
-        assertThat(skep.type("workspace", "new", "staging").err()).isEmpty();
+        assertThat(skep.run("workspace", "new", "staging").err()).isEmpty();
 
-        assertThat(skep.type("orphans").out())
+        assertThat(skep.run("orphans").out())
                 .contains("No orphans. Every host found with the topology tag \"shop-staging\" is in the state.")
                 .doesNotContain("-destroy");
-        assertThat(skep.type("orphans", "-json").out()).contains("\"orphans\":[]");
-        Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
+        assertThat(skep.run("orphans", "-json").out()).contains("\"orphans\":[]");
+        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err())
                 .contains(
                         "The state with lineage " + lineage + " is not lost: it belongs to workspace \"default\"",
                         "SKEP_WORKSPACE=default");
-        assertThat(skep.type("recover", "-auto-approve").err())
+        assertThat(skep.run("recover", "-auto-approve").err())
                 .contains("is not lost: it belongs to workspace \"default\"");
-        assertThat(skep.type("state", "list").out()).isEmpty();
+        assertThat(skep.run("state", "list").out()).isEmpty();
         assertThat(simulation.machines().all()).hasSize(2);
     }
 
@@ -145,7 +145,7 @@ class OrphansTest {
             }
         }
 
-        Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
+        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("these hosts may belong to it");
@@ -158,11 +158,11 @@ class OrphansTest {
         Path stateDirectory = Files.createDirectories(directory.resolve(".skep/workspaces/staging/state"));
         Files.writeString(stateDirectory.resolve("state-1.json"), "no state");
 
-        assertThat(skep.type("orphans").out())
+        assertThat(skep.run("orphans").out())
                 .contains(
                         "Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read",
                         lineage);
-        Left refused = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
+        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
         assertThat(simulation.machines().all()).hasSize(2);
@@ -182,9 +182,9 @@ class OrphansTest {
         }
 
         @Override
-        public List<Tagged> ours(Site site) {
+        public List<Tagged> listHosts(Site site) {
             if (site.owner().topology().equals("half")) {
-                site.say("region north does not respond");
+                site.progress("region north does not respond");
             }
             return List.of();
         }
@@ -208,12 +208,12 @@ class OrphansTest {
         Drivers.register(new PartlyUnreachableDriver());
         loseState();
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         String lineage = loseState();
 
-        assertThat(skep.type("recover", "-dry-run").out())
+        assertThat(skep.run("recover", "-dry-run").out())
                 .contains("Found and imported: host.web[\"delta\"]", "region north does not respond");
-        Left destroyed = skep.type("orphans", "-destroy=" + lineage, "-auto-approve");
+        RunResult destroyed = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.exit()).as(destroyed.err()).isZero();
         assertThat(destroyed.out())
                 .contains("Cannot query driver half-silent: region north does not respond.", "Destroyed 2 hosts.");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,11 +58,11 @@ class PatchesTest {
     void defers_patching_a_swarm_member_whose_engine_is_not_in_the_state() throws IOException {
         applyAndVerify(FLEET, "");
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        assertThat(skep.type("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
+        assertThat(skep.run("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
         String settings = "patch_level = \"1\"  reboot = \"always\"";
         Files.writeString(directory.resolve("main.hcl"), FLEET.replace("SETTINGS", settings));
 
-        assertThat(skep.type("apply", "-auto-approve").out())
+        assertThat(skep.run("apply", "-auto-approve").out())
                 .contains("alpha is already in a swarm")
                 .doesNotContain("rebooting alpha");
         assertThat(applyAndVerify(FLEET, settings)).containsSubsequence("Drain alpha", "rebooting alpha");
@@ -83,9 +83,9 @@ class PatchesTest {
     private String applyAndVerify(String topology, String settings) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), topology.replace("SETTINGS", settings));
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
         return result.out();
     }
 }

@@ -62,12 +62,12 @@ class PlanImpactTest {
     private Path directory;
 
     private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet = SimulatedWorld.inMemory(Path.of(""), clock, Fate.KIND);
+    private SimulatedWorld fleet = SimulatedWorld.inMemory(Path.of(""), clock, Fate.NONE);
 
     @BeforeEach
     void create_the_swarm() throws IOException {
         fleet.close();
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         assertThat(run("apply", "-auto-approve")).doesNotContain("Impact");
     }
@@ -166,7 +166,7 @@ class PlanImpactTest {
     @Test
     void a_missing_plan_file_is_reported_as_missing() {
         assertThat(new SimulatedSkep(directory, fleet, clock)
-                        .type("show", "-html", "typo.plan")
+                        .run("show", "-html", "typo.plan")
                         .err())
                 .contains("typo.plan: the file does not exist");
     }
@@ -229,7 +229,7 @@ class PlanImpactTest {
     }
 
     private String run(String... arguments) {
-        SimulatedSkep.Left result = new SimulatedSkep(directory, fleet, clock).type(arguments);
+        SimulatedSkep.RunResult result = new SimulatedSkep(directory, fleet, clock).run(arguments);
         assertThat(result.exit()).as(result.err()).isZero();
         return result.out();
     }

@@ -189,7 +189,7 @@ class PlanReviewTest {
         "-html -tree next.plan, Remove that flag"
     })
     void refuses_flags_that_make_no_sense_together(String flags, String message) {
-        SimulatedSkep.Left result = skep().type(("show " + flags).split(" ", -1));
+        SimulatedSkep.RunResult result = skep().run(("show " + flags).split(" ", -1));
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains(message);
@@ -209,7 +209,7 @@ class PlanReviewTest {
 
         assertThat(commands).hasSize(4);
         for (String command : commands) {
-            SimulatedSkep.Left result = skep().type(command.split(" ", -1));
+            SimulatedSkep.RunResult result = skep().run(command.split(" ", -1));
             assertThat(result.exit()).as(result.err()).isEqualTo(command.contains("-detailed-exitcode") ? 2 : 0);
             assertThat(result.out()).doesNotContain(CANARY);
         }
@@ -247,7 +247,7 @@ class PlanReviewTest {
     }
 
     private String run(String... arguments) {
-        SimulatedSkep.Left result = skep().type(arguments);
+        SimulatedSkep.RunResult result = skep().run(arguments);
         assertThat(result.exit()).as(result.err()).isZero();
         return result.out();
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class PowerTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
@@ -190,7 +190,7 @@ class PowerTest {
 
     /** Runs a command, asserts its exit code, and returns its output with all whitespace collapsed. */
     private String run(int expectedExitCode, String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
         return (result.out() + " " + result.err()).replaceAll("\\s+", " ");
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -32,16 +32,16 @@ class PreflightTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void create_a_manager_and_a_bare_host() throws IOException {
         FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(BARE_HOST, "");
-        assertThat(skep.type("apply", "-auto-approve").out())
+        assertThat(skep.run("apply", "-auto-approve").out())
                 .doesNotContain("Running preflight checks", "Testing ports");
     }
 
@@ -50,7 +50,7 @@ class PreflightTest {
         simulation.block("b");
         writeTopology(WORKER, "");
 
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.out())
@@ -63,7 +63,7 @@ class PreflightTest {
                 .doesNotContain("a: 7946")
                 .contains("with the 3 errors above. Nothing was changed.", "-skip-preflight");
         assertThat(simulation.engineRuns("b")).isFalse();
-        assertThat(skep.type("plan").out()).contains("node.b", "engine.b");
+        assertThat(skep.run("plan").out()).contains("node.b", "engine.b");
     }
 
     @Test
@@ -71,15 +71,15 @@ class PreflightTest {
         simulation.skew("b", Duration.ofHours(-2));
         writeTopology(WORKER, "");
 
-        Left refused = skep.type("apply", "-auto-approve");
-        Left unchecked = skep.type("apply", "-auto-approve", "-skip-preflight");
-        simulation.mend();
+        RunResult refused = skep.run("apply", "-auto-approve");
+        RunResult unchecked = skep.run("apply", "-auto-approve", "-skip-preflight");
+        simulation.repair();
 
         assertThat(refused.exit()).isEqualTo(8);
         assertThat(refused.err()).contains("b: the clock is 7200 s behind");
         assertThat(unchecked.exit()).isEqualTo(6);
         assertThat(unchecked.out() + unchecked.err()).contains("not yet valid");
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
     }
 
     @Test
@@ -87,7 +87,7 @@ class PreflightTest {
         simulation.skew("b", Duration.ofMinutes(10));
         writeTopology(WORKER, "");
 
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.exit()).isZero();
         assertThat(result.out()).contains("b: the clock is 600 s ahead");
@@ -98,7 +98,7 @@ class PreflightTest {
         simulation.block("b");
         writeTopology(WORKER, "");
 
-        Left result = skep.type("apply", "-auto-approve", "-skip-preflight");
+        RunResult result = skep.run("apply", "-auto-approve", "-skip-preflight");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).doesNotContain("Running preflight checks");
@@ -108,10 +108,10 @@ class PreflightTest {
     @Test
     void refuses_a_saved_plan_on_a_full_disk_and_reports_it_as_json() throws IOException {
         writeTopology(WORKER, "");
-        skep.type("plan", "-out=saved");
+        skep.run("plan", "-out=saved");
         simulation.fillDisk("b", true);
 
-        Left result = skep.type("apply", "-json", "saved");
+        RunResult result = skep.run("apply", "-json", "saved");
 
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(8);
         assertThat(result.out())
@@ -119,7 +119,7 @@ class PreflightTest {
                 .contains("\"severity\":\"error\","
                         + "\"summary\":\"b: only 1 MB of disk space is free in the engine's data root\"");
         simulation.fillDisk("b", false);
-        Left retry = skep.type("apply", "saved");
+        RunResult retry = skep.run("apply", "saved");
         assertThat(retry.exit()).as(retry.out() + retry.err()).isZero();
         assertThat(retry.out()).contains("Running preflight checks on b");
     }
@@ -127,16 +127,16 @@ class PreflightTest {
     @Test
     void skips_host_checks_for_a_plan_that_adds_no_engine_or_node() throws IOException {
         writeTopology(WORKER, "service \"web\" {\n  image = \"web:1\"\n}\n");
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
         simulation.fillDisk("b", true);
         simulation.block("b");
         writeTopology(WORKER, "service \"web\" {\n  image = \"web:1\"\n  replicas = 2\n}\n");
 
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).doesNotContain("Running preflight checks");
-        assertThat(skep.type("destroy", "-auto-approve").out()).doesNotContain("Running preflight checks");
+        assertThat(skep.run("destroy", "-auto-approve").out()).doesNotContain("Running preflight checks");
     }
 
     private void writeTopology(String host, String extraBlocks) throws IOException {

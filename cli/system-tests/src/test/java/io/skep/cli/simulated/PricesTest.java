@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -38,13 +38,13 @@ class PricesTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void setUp() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         write("main.hcl", TOPOLOGY);
         write("prices.yaml", PRICES);
@@ -60,7 +60,7 @@ class PricesTest {
     }
 
     private String runSuccessfully(String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }
@@ -152,7 +152,7 @@ class PricesTest {
                 }
                 """);
 
-        Left result = skep.type("apply", "-auto-approve", "-prices=office/prices.hcl");
+        RunResult result = skep.run("apply", "-auto-approve", "-prices=office/prices.hcl");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out()).doesNotContain("Create host");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ class ProgramSecretsTest {
         skep = new SimulatedSkep(directory, new FakePace());
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         writePassword("hunter-one");
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     private void writePassword(String content) throws IOException {
@@ -54,43 +54,43 @@ class ProgramSecretsTest {
 
     @Test
     void rotates_a_changed_secret_without_writing_it_to_any_file() throws IOException {
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
         writePassword("hunter-two");
 
-        Left plan = skep.type("plan", "-out=next.plan");
+        RunResult plan = skep.run("plan", "-out=next.plan");
         assertThat(plan.out())
                 .contains("secret.db must be replaced", "service.web will be updated in place")
                 .doesNotContain("hunter");
-        Left rotation = skep.type("apply", "next.plan");
+        RunResult rotation = skep.run("apply", "next.plan");
 
         assertThat(rotation.err()).isEmpty();
         assertThat(rotation.out())
                 .containsSubsequence("Create secret db: done", "Wait for service web to converge: done")
                 .contains("Remove secret db (deposed): done")
                 .doesNotContain("hunter");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
         assertThat(filesContaining("hunter")).containsExactly("password.txt");
     }
 
     @Test
     void refuses_a_saved_plan_if_the_secret_changed_since_planning() throws IOException {
         writePassword("hunter-two");
-        assertThat(skep.type("plan", "-out=next.plan").err()).isEmpty();
+        assertThat(skep.run("plan", "-out=next.plan").err()).isEmpty();
         writePassword("hunter-three");
 
-        Left refused = skep.type("apply", "next.plan");
+        RunResult refused = skep.run("apply", "next.plan");
 
         assertThat(refused.exit()).isEqualTo(5);
         assertThat(refused.err()).contains("secret.db").doesNotContain("hunter");
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void reports_a_failed_program_with_its_location_and_error_output() throws IOException {
         Files.delete(directory.resolve("password.txt"));
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
         assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" exited with status 1", "password.txt");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -48,21 +48,21 @@ class PsLogsExecTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void createSwarm() throws IOException {
         FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     @Test
     void ps_lists_all_tasks_with_their_hosts() {
-        Left result = skep.type("ps");
+        RunResult result = skep.run("ps");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out())
@@ -75,14 +75,14 @@ class PsLogsExecTest {
 
     @Test
     void ps_filters_by_service_and_host_names() {
-        assertThat(skep.type("ps", "web", "host.worker[\"echo\"]").out().lines().skip(1))
+        assertThat(skep.run("ps", "web", "host.worker[\"echo\"]").out().lines().skip(1))
                 .singleElement()
                 .asString()
                 .startsWith("web.");
-        assertThat(skep.type("ps", "service.every").out().lines().skip(1))
+        assertThat(skep.run("ps", "service.every").out().lines().skip(1))
                 .hasSize(3)
                 .allMatch(line -> line.startsWith("every."));
-        Left misspelled = skep.type("ps", "wbe");
+        RunResult misspelled = skep.run("ps", "wbe");
         assertThat(misspelled.exit()).isEqualTo(1);
         assertThat(misspelled.err()).contains("No service or host is named wbe", "Services: every, web", "host.m,");
     }
@@ -99,20 +99,20 @@ class PsLogsExecTest {
                                 object.path("Spec").path("TaskTemplate"))
                         .put("ForceUpdate", 1));
 
-        assertThat(skep.type("ps", "web").out())
+        assertThat(skep.run("ps", "web").out())
                 .containsPattern("web\\.1 +\\w+ +rejected +shutdown +web:1 +No such image: web:1");
-        assertThat(skep.type("ps", "-state=running").out())
+        assertThat(skep.run("ps", "-state=running").out())
                 .doesNotContain("web.1")
                 .contains("web.2", "every.");
-        assertThat(skep.type("ps", "-state", "rejected,failed").out())
+        assertThat(skep.run("ps", "-state", "rejected,failed").out())
                 .contains("web.1")
                 .doesNotContain("every.");
-        assertThat(skep.type("ps", "web", "-all").out()).contains("rejected", "shutdown");
+        assertThat(skep.run("ps", "web", "-all").out()).contains("rejected", "shutdown");
     }
 
     @Test
     void ps_prints_tasks_as_json() {
-        Left result = skep.type("ps", "web", "-json");
+        RunResult result = skep.run("ps", "web", "-json");
 
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -128,9 +128,9 @@ class PsLogsExecTest {
         swarm.prints(findTaskId(swarm, "web", "delta"), 2, "trouble\n");
         swarm.prints(findTaskId(swarm, "every", "delta"), 1, "not asked for\n");
 
-        Left result = skep.type("logs", "web");
-        Left timestamped = skep.type("logs", "service.web", "-timestamps", "-tail=1");
-        Left json = skep.type("logs", "web", "-json");
+        RunResult result = skep.run("logs", "web");
+        RunResult timestamped = skep.run("logs", "service.web", "-timestamps", "-tail=1");
+        RunResult json = skep.run("logs", "web", "-json");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).containsPattern("^web\\.\\d@delta \\| hello\n$");
@@ -141,18 +141,18 @@ class PsLogsExecTest {
 
     @Test
     void logs_rejects_invalid_arguments() {
-        assertThat(skep.type("logs", "nobody").err()).contains("Service nobody does not exist", "skep ps");
-        assertThat(skep.type("logs", "web", "-since=yesterday").err())
+        assertThat(skep.run("logs", "nobody").err()).contains("Service nobody does not exist", "skep ps");
+        assertThat(skep.run("logs", "web", "-since=yesterday").err())
                 .contains("Invalid value -since=yesterday", "1h30m", "2026-01-31T12:00:00Z");
-        assertThat(skep.type("logs", "web", "-since=1d2h").exit()).isZero();
+        assertThat(skep.run("logs", "web", "-since=1d2h").exit()).isZero();
     }
 
     @Test
     void exec_runs_on_several_hosts_and_prefixes_each_line_with_its_host() throws Exception {
-        Left result = skep.type("exec", "-all", "--", "hostname");
+        RunResult result = skep.run("exec", "-all", "--", "hostname");
         world.cut("echo", Duration.ofHours(1));
-        Left failed =
-                skep.type("exec", "-host=echo", "-host=host.worker[\"delta\"]", "-host=m", "--", "hostname", "-f");
+        RunResult failed =
+                skep.run("exec", "-host=echo", "-host=host.worker[\"delta\"]", "-host=m", "--", "hostname", "-f");
 
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out().lines()).containsExactlyInAnyOrder("m | m", "delta | delta", "echo | echo");
@@ -164,7 +164,7 @@ class PsLogsExecTest {
 
     @Test
     void exec_reports_the_exit_code_of_each_host() {
-        Left result = skep.type("exec", "-host=delta", "-json", "--", "no-such-thing");
+        RunResult result = skep.run("exec", "-host=delta", "-json", "--", "no-such-thing");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out())
@@ -179,13 +179,13 @@ class PsLogsExecTest {
             world.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
         }
 
-        Left result = skep.type("exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
+        RunResult result = skep.run("exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("one\ntwo\n");
         assertThat(result.err())
                 .containsPattern("^Running in web\\.\\d on delta:\nbroken\nweb\\.\\d on delta: exit code 3\n$");
-        assertThat(skep.type("exec", "-service=wbe", "--", "true").err()).contains("Service wbe does not exist");
+        assertThat(skep.run("exec", "-service=wbe", "--", "true").err()).contains("Service wbe does not exist");
     }
 
     @Test
@@ -193,17 +193,14 @@ class PsLogsExecTest {
         world.cut("delta", Duration.ofHours(1));
         world.engine("echo").containersAnswer(List.of("true"), 0, "", "");
 
-        assertThat(skep.type("exec", "-service=every", "--", "true").err()).contains("Running in every.echo");
+        assertThat(skep.run("exec", "-service=every", "--", "true").err()).contains("Running in every.echo");
     }
 
     @Test
     void exec_requires_an_unambiguous_target() {
-        assertThat(skep.type("exec", "--", "hostname").err())
-                .contains("Specify where to run the command", "-host=HOST");
-        assertThat(skep.type("exec", "-all", "-host=m", "--", "hostname").exit())
-                .isEqualTo(1);
-        assertThat(skep.type("exec", "-all", "-service=web", "--", "true").err())
-                .contains("in a single task");
+        assertThat(skep.run("exec", "--", "hostname").err()).contains("Specify where to run the command", "-host=HOST");
+        assertThat(skep.run("exec", "-all", "-host=m", "--", "hostname").exit()).isEqualTo(1);
+        assertThat(skep.run("exec", "-all", "-service=web", "--", "true").err()).contains("in a single task");
     }
 
     private static String findId(FakeSwarm swarm, String kind, String name) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.rehearsal.ClusterCopy;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.fake.FakePace;
@@ -194,14 +194,14 @@ class RehearseTest {
     }
 
     private String run(int exitCode, String... arguments) {
-        Left result = type(exitCode, arguments);
+        RunResult result = type(exitCode, arguments);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 
-    private Left type(int exitCode, String... arguments) {
-        Left result = new SimulatedSkep(directory, clock)
+    private RunResult type(int exitCode, String... arguments) {
+        RunResult result = new SimulatedSkep(directory, clock)
                 .with(Map.of("SKEP_VAR_password", "canary-one"))
-                .type(arguments);
+                .run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
         return result;
     }

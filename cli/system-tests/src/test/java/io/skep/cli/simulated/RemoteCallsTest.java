@@ -103,7 +103,7 @@ class RemoteCallsTest {
 
     private List<String> callsOf(String... args) {
         calls.clear();
-        SimulatedSkep.Left result = skep.type(args);
+        SimulatedSkep.RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return List.copyOf(calls);
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
@@ -50,7 +50,7 @@ class ReplacedManagersTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     private final AtomicInteger minManagerCount = new AtomicInteger();
@@ -254,7 +254,7 @@ class ReplacedManagersTest {
     }
 
     private String run(int expectedExitCode, String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
         return result.out() + result.err();
     }

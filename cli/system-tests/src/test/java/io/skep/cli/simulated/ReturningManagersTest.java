@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -28,7 +28,7 @@ class ReturningManagersTest {
                 }
                 """);
         FakePace clock = new FakePace();
-        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND)) {
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE)) {
             SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
             run(skep, 0, "apply", "-auto-approve");
             String survivor = world.engine("m-2").member().nodeId();
@@ -36,7 +36,7 @@ class ReturningManagersTest {
             List<String> lost = List.of("m-0", "m-1");
             lost.forEach(host -> world.cut(host, Duration.ofHours(1)));
             run(skep, 0, "swarm", "recover", "-disaster", "-auto-approve");
-            world.mend();
+            world.repair();
             lost.forEach(host -> world.engine(host).member().staleManagerRole(true));
 
             assertThat(run(skep, 0, "status")).contains("queried through m-2", "manages a second swarm");
@@ -50,7 +50,7 @@ class ReturningManagersTest {
     }
 
     private static String run(SimulatedSkep skep, int exitCode, String... args) {
-        Left result = skep.type(args);
+        RunResult result = skep.run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
         return result.out() + result.err();
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class RootlessTest {
     void refuses_a_rootless_engine_in_a_swarm() throws IOException {
         applyAndVerify("engine {}\nswarm { role = \"manager\" }");
 
-        Left refused = run("engine { rootless = \"ann\" }\nswarm { role = \"manager\" }", "plan");
+        RunResult refused = run("engine { rootless = \"ann\" }\nswarm { role = \"manager\" }", "plan");
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.err()).contains("A rootless engine cannot join a swarm", "main.hcl line 3");
@@ -66,21 +66,21 @@ class RootlessTest {
                 "rootless = \"ann\"  tls { listen = \"0.0.0.0\" } | rootless conflicts with the tls block"
             })
     void rejects_invalid_settings_with_their_location(String settings, String reason) throws IOException {
-        Left refused = run("engine { " + settings + " }", "validate");
+        RunResult refused = run("engine { " + settings + " }", "validate");
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.err().replaceAll("[\\s│]+", " ")).contains(reason, "main.hcl line 3");
     }
 
     private String applyAndVerify(String settings) throws IOException {
-        Left result = run(settings, "apply", "-auto-approve");
+        RunResult result = run(settings, "apply", "-auto-approve");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(run(settings, "plan").out()).contains("No changes.");
         return result.out();
     }
 
-    private Left run(String settings, String... args) throws IOException {
+    private RunResult run(String settings, String... args) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
-        return new SimulatedSkep(directory, new FakePace()).type(args);
+        return new SimulatedSkep(directory, new FakePace()).run(args);
     }
 }

@@ -63,7 +63,7 @@ public record Scenario(List<Operation> operations) {
                 }
                 desired = operation.verb().equals("apply") ? TopologyShape.parse(operation.argument()) : desired;
             }
-            trial.world().mend();
+            trial.world().repair();
             Optional<Violation> violation = converge(invariants, trial, Operation.apply(desired));
             return violation.isPresent()
                     ? violation

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,7 +123,7 @@ class ServiceMistakesTest {
 
     private String run(int expectedExitCode, String services, String... args) throws IOException {
         Files.writeString(directory.resolve("main.hcl"), FLEET + services);
-        Left result = new SimulatedSkep(directory, new FakePace()).type(args);
+        RunResult result = new SimulatedSkep(directory, new FakePace()).run(args);
         assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }

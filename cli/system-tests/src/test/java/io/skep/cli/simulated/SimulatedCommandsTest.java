@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
@@ -78,42 +78,42 @@ class SimulatedCommandsTest {
     void creates_bare_hosts_that_another_process_finds() throws IOException {
         writeTopology("host \"h\" {\n  count = 50\n  driver \"simulated\" {}\n}\n");
 
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
-        assertThat(skep.type("plan").out()).contains("No changes.");
-        assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
-        assertThat(skep.type("plan").out()).contains("Plan: 50 to add");
+        assertThat(skep.run("plan").out()).contains("No changes.");
+        assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("plan").out()).contains("Plan: 50 to add");
     }
 
     @Test
     void updates_engines_of_an_autolocked_swarm_and_unlocks_the_managers() throws IOException {
         writeTopology(FULL_CLUSTER.replace("task_history_limit = 5", "autolock = true"));
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
         writeTopology(FULL_CLUSTER
                 .replace("task_history_limit = 5", "autolock = true")
                 .replace("size = \"small\" }", "size = \"tiny\" }"));
 
-        Left plan = skep.type("plan");
-        Left applied = skep.type("apply", "-auto-approve");
+        RunResult plan = skep.run("plan");
+        RunResult applied = skep.run("apply", "-auto-approve");
 
         assertThat(plan.out()).contains("node.manager[\"alpha\"] will be updated in place");
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).contains("Unlock bravo").doesNotContain("SWMKEY");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void creates_a_cluster_that_the_next_process_finds_and_destroys() throws IOException {
         writeTopology(FULL_CLUSTER);
 
-        Left created = skep.type("apply", "-auto-approve");
+        RunResult created = skep.run("apply", "-auto-approve");
 
         assertThat(created.err()).isEmpty();
         assertThat(created.out()).contains("Apply complete").doesNotContain("ssh -F");
-        Left nextPlan = skep.type("plan", "-detailed-exitcode");
+        RunResult nextPlan = skep.run("plan", "-detailed-exitcode");
         assertThat(nextPlan.out()).contains("No changes.");
         assertThat(nextPlan.exit()).isZero();
-        Left destroyed = skep.type("destroy", "-auto-approve");
+        RunResult destroyed = skep.run("destroy", "-auto-approve");
         assertThat(destroyed.err()).isEmpty();
         assertThat(destroyed.exit()).isZero();
     }
@@ -146,16 +146,16 @@ class SimulatedCommandsTest {
     @Test
     void replaces_a_secret_that_a_service_uses_and_removes_the_old_one() throws IOException {
         writeTopology(WITH_SECRET_AND_CONFIG);
-        assertThat(skep.type("apply", "-auto-approve", "-var=password=one").err())
+        assertThat(skep.run("apply", "-auto-approve", "-var=password=one").err())
                 .isEmpty();
-        assertThat(skep.type("plan", "-var=password=one").out()).contains("No changes.");
+        assertThat(skep.run("plan", "-var=password=one").out()).contains("No changes.");
 
-        Left plan = skep.type("plan", "-var=password=two");
+        RunResult plan = skep.run("plan", "-var=password=two");
         assertThat(plan.out())
                 .contains("secret.db must be replaced", "service.web will be updated in place")
                 .contains("Plan: 1 to add, 1 to change, 1 to destroy.")
                 .doesNotContain("two\"");
-        Left rotation = skep.type("apply", "-auto-approve", "-var=password=two");
+        RunResult rotation = skep.run("apply", "-auto-approve", "-var=password=two");
 
         assertThat(rotation.err()).isEmpty();
         assertThat(rotation.out())
@@ -164,8 +164,8 @@ class SimulatedCommandsTest {
                         "Update service web: done",
                         "Wait for service web to converge: done",
                         "Remove secret db (deposed): done");
-        assertThat(skep.type("plan", "-var=password=two").out()).contains("No changes.");
-        assertThat(skep.type("destroy", "-auto-approve", "-var=password=two").err())
+        assertThat(skep.run("plan", "-var=password=two").out()).contains("No changes.");
+        assertThat(skep.run("destroy", "-auto-approve", "-var=password=two").err())
                 .isEmpty();
     }
 
@@ -173,7 +173,7 @@ class SimulatedCommandsTest {
     void rejects_a_secret_that_would_appear_in_the_plan_in_plain_text() throws IOException {
         writeTopology("secret \"db\" { value = \"hunter2\" }\n");
 
-        Left result = skep.type("validate");
+        RunResult result = skep.run("validate");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err())
@@ -183,21 +183,21 @@ class SimulatedCommandsTest {
     @Test
     void upgrades_the_whole_cluster() throws IOException {
         writeTopology(FULL_CLUSTER);
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
         writeTopology(FULL_CLUSTER.replace("28.5", "29.0").replace("replicas = 3", "replicas = 5"));
-        Left upgraded = skep.type("apply", "-auto-approve");
+        RunResult upgraded = skep.run("apply", "-auto-approve");
 
         assertThat(upgraded.err()).isEmpty();
         assertThat(upgraded.out()).contains("Apply complete", "11 changed");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void creates_no_simulation_files_when_nothing_is_simulated() throws IOException {
         writeTopology("output \"x\" { value = 1 }\n");
 
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
         assertThat(directory.resolve(".skep/simulated")).doesNotExist();
     }
@@ -205,21 +205,21 @@ class SimulatedCommandsTest {
     @Test
     void ignores_a_simulation_record_truncated_by_a_killed_process() throws IOException {
         writeTopology("host \"h\" {\n  count = 2\n  driver \"simulated\" {}\n}\n");
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         Path simulationFile = directory.resolve(".skep/simulated/world");
         String content = Files.readString(simulationFile);
         Files.writeString(simulationFile, content.substring(0, content.length() - 5));
 
-        assertThat(skep.type("plan").out()).contains("Plan: 1 to add");
-        skep.type("apply", "-auto-approve");
+        assertThat(skep.run("plan").out()).contains("Plan: 1 to add");
+        skep.run("apply", "-auto-approve");
 
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void the_state_lock_rejects_a_concurrent_apply_without_affecting_the_first() throws IOException {
         writeTopology(FULL_CLUSTER);
-        List<Left> second = new ArrayList<>();
+        List<RunResult> second = new ArrayList<>();
         AtomicBoolean secondApplyStarted = new AtomicBoolean();
         Pace interruptingPace = new Pace() {
             private final FakePace time = new FakePace();
@@ -233,7 +233,7 @@ class SimulatedCommandsTest {
             @Override
             public void pause(Duration duration) throws InterruptedException {
                 if (!secondApplyStarted.getAndSet(true)) {
-                    second.add(skep.type("apply", "-auto-approve"));
+                    second.add(skep.run("apply", "-auto-approve"));
                 }
                 time.pause(duration);
             }
@@ -241,14 +241,15 @@ class SimulatedCommandsTest {
 
         // In one JVM, the simulated driver uses the fleet of the run that started last. With one step at a time, the
         // first run does nothing while the second is open.
-        Left first = new SimulatedSkep(directory, interruptingPace).type("apply", "-auto-approve", "-parallelism=1");
+        RunResult first =
+                new SimulatedSkep(directory, interruptingPace).run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(second).singleElement().satisfies(result -> {
             assertThat(result.exit()).isEqualTo(4);
             assertThat(result.err()).contains("lock");
         });
         assertThat(first.exit()).as(first.out() + first.err()).isZero();
-        assertThat(new SimulatedSkep(directory, interruptingPace).type("plan").out())
+        assertThat(new SimulatedSkep(directory, interruptingPace).run("plan").out())
                 .contains("No changes.");
     }
 
@@ -263,10 +264,10 @@ class SimulatedCommandsTest {
                 """;
         writeTopology(faulty);
         String earlierOutput = "";
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         for (int attempts = 0; attempts < 300 && result.exit() != 0; attempts++) {
             earlierOutput += result.out() + result.err();
-            result = skep.type("apply", "-auto-approve");
+            result = skep.run("apply", "-auto-approve");
         }
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(earlierOutput + result.out()).contains("a simulated fault");

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,11 +58,11 @@ class StacksTest {
     @Test
     void destroys_resources_removed_from_the_compose_file() throws IOException {
         write("compose.yaml", TWO_SERVICES);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
 
         write("compose.yaml", ONE_SERVICE);
-        Left plan = skep.type("plan");
-        Left pruned = skep.type("apply", "-auto-approve");
+        RunResult plan = skep.run("plan");
+        RunResult pruned = skep.run("apply", "-auto-approve");
 
         assertThat(plan.out())
                 .contains(
@@ -73,21 +73,21 @@ class StacksTest {
                         "service.shop_web will be updated in place",
                         "Plan: 0 to add, 1 to change, 4 to destroy.");
         assertThat(pruned.exit()).as(pruned.out()).isZero();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_removed_block_must_name_the_stacks_resources_instead_of_the_stack() throws IOException {
         write("compose.yaml", ONE_SERVICE);
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         String removedBlock = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
 
         write("main.hcl", HOSTS + removedBlock.formatted("stack.shop"));
-        Left stackResult = skep.type("apply", "-auto-approve");
+        RunResult stackResult = skep.run("apply", "-auto-approve");
         write(
                 "main.hcl",
                 HOSTS + removedBlock.formatted("service.shop_web") + removedBlock.formatted("network.shop_front"));
-        Left resourcesPlan = skep.type("plan");
+        RunResult resourcesPlan = skep.run("plan");
 
         assertThat(stackResult.exit()).isEqualTo(1);
         assertThat(stackResult.err()).contains("Removed block does not refer to a resource");
@@ -97,24 +97,24 @@ class StacksTest {
     @Test
     void rejects_moving_a_stack_if_its_resources_would_be_recreated() throws IOException {
         write("compose.yaml", ONE_SERVICE);
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
         write(
                 "main.hcl",
                 HOSTS + STACK.replace("shop", "store") + "moved {\n  from = stack.shop\n  to = stack.store\n}\n");
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
         write("main.hcl", HOSTS + STACK);
 
         assertThat(result.exit()).as(result.out()).isEqualTo(1);
         assertThat(result.err()).contains("Cannot move resource", "stack.shop (main.hcl:", "Keep the old name");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void moves_a_stack_whose_resources_keep_their_names() throws IOException {
         write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK.replace("shop", "shop-a"));
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
         write("main.hcl", HOSTS + """
                 stack "shop" {
@@ -127,43 +127,43 @@ class StacksTest {
                 }
                 """);
 
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void destroys_all_resources_of_a_stack_removed_from_the_topology() throws IOException {
         write("compose.yaml", TWO_SERVICES);
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
         write("main.hcl", HOSTS);
 
-        assertThat(skep.type("plan").out()).contains("Plan: 0 to add, 0 to change, 6 to destroy.");
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("Plan: 0 to add, 0 to change, 6 to destroy.");
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void a_changed_secret_updates_the_service_that_uses_it() throws IOException {
         write("compose.yaml", TWO_SERVICES);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
 
         write("db.txt", "marlin");
-        Left result = skep.type("apply", "-auto-approve");
+        RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.out())
                 .containsSubsequence(
                         "Create secret shop_db: done",
                         "Update service shop_web: done",
                         "Remove secret shop_db (deposed): done");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void secret_values_appear_in_no_file_or_output() throws IOException {
         write("compose.yaml", TWO_SERVICES);
 
-        Left plan = skep.type("plan", "-out=saved");
-        Left applied = skep.type("apply", "saved");
+        RunResult plan = skep.run("plan", "-out=saved");
+        RunResult applied = skep.run("apply", "saved");
 
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(plan.out() + applied.out() + applied.err()).doesNotContain("swordfish", "c3dvcmRmaXNo");
@@ -185,28 +185,28 @@ class StacksTest {
     void rereads_a_dotenv_secret_on_apply_and_never_stores_it() throws IOException {
         write("compose.yaml", "services: { web: { image: nginx } }\nsecrets: { own: { environment: OWN } }\n");
         write(".env", "OTHER=1\nOWN='sword $fish'\n");
-        Left plan = skep.type("plan", "-out=saved");
+        RunResult plan = skep.run("plan", "-out=saved");
         assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
 
-        Left applied = skep.type("apply", "saved");
+        RunResult applied = skep.run("apply", "saved");
 
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
         assertThat(Files.readString(directory.resolve("saved")))
                 .contains("secret.shop_own")
                 .doesNotContain("sword");
         assertThat(Files.readString(directory.resolve(".skep/state.json"))).doesNotContain("sword");
         write(".env", "OWN=another\n");
-        assertThat(skep.type("plan").out()).contains("secret.shop_own must be replaced");
+        assertThat(skep.run("plan").out()).contains("secret.shop_own must be replaced");
     }
 
     @Test
     void a_saved_plan_is_applied_after_its_compose_file_is_gone() throws IOException {
         write("compose.yaml", ONE_SERVICE);
-        skep.type("plan", "-out=saved");
+        skep.run("plan", "-out=saved");
 
         Files.delete(directory.resolve("compose.yaml"));
-        Left applied = skep.type("apply", "saved");
+        RunResult applied = skep.run("apply", "saved");
 
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).contains("Create service shop_web: done");
@@ -217,7 +217,7 @@ class StacksTest {
         write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK + "service \"shop_web\" { image = \"nginx\" }\n");
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.exit()).isEqualTo(1);
         assertThat(plan.out() + plan.err()).contains("Duplicate resource", "service.shop_web is already declared");
@@ -234,7 +234,7 @@ class StacksTest {
                         }
                         """);
 
-        Left applied = skep.type("apply", "-auto-approve");
+        RunResult applied = skep.run("apply", "-auto-approve");
 
         assertThat(applied.out())
                 .containsSubsequence(
@@ -247,7 +247,7 @@ class StacksTest {
                 "compose.yaml",
                 "services: { web: { image: nginx, secrets: [x] } }\nsecrets: { x: { external: true } }\n");
 
-        Left applied = skep.type("apply", "-auto-approve");
+        RunResult applied = skep.run("apply", "-auto-approve");
 
         assertThat(applied.exit()).isNotZero();
         assertThat(applied.out() + applied.err()).contains("The swarm has no secret for secret.x");
@@ -257,10 +257,10 @@ class StacksTest {
     void targets_a_single_resource_of_a_stack() throws IOException {
         write("compose.yaml", TWO_SERVICES);
         write("main.hcl", HOSTS);
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         write("main.hcl", HOSTS + STACK);
 
-        Left plan = skep.type("plan", "-target=service.shop_cache");
+        RunResult plan = skep.run("plan", "-target=service.shop_cache");
 
         assertThat(plan.out())
                 .contains("service.shop_cache will be created", "network.shop_back will be created")
@@ -271,7 +271,7 @@ class StacksTest {
     void shows_the_source_lines_of_an_invalid_compose_file() throws IOException {
         write("compose.yaml", "services:\n  web:\n    imag: nginx\n");
 
-        Left result = skep.type("validate");
+        RunResult result = skep.run("validate");
 
         assertThat(result.exit()).isNotZero();
         assertThat(result.out() + result.err())

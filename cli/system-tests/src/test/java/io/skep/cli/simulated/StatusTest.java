@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -36,20 +36,20 @@ class StatusTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     @BeforeEach
     void setUp() throws IOException {
         FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
     }
 
     @Test
     void suggests_apply_when_the_state_is_empty() {
-        Left result = skep.type("status");
+        RunResult result = skep.run("status");
 
         assertThat(result.exit()).isZero();
         assertThat(result.out()).contains("No resources are in the state.", " apply");
@@ -57,8 +57,8 @@ class StatusTest {
 
     @Test
     void shows_a_healthy_swarm_in_tables() {
-        skep.type("apply", "-auto-approve");
-        Left result = skep.type("status");
+        skep.run("apply", "-auto-approve");
+        RunResult result = skep.run("status");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out())
@@ -71,9 +71,9 @@ class StatusTest {
 
     @Test
     void reports_a_manager_that_is_down() {
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         simulation.cut("m-2", Duration.ofHours(1));
-        Left result = skep.type("status");
+        RunResult result = skep.run("status");
 
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -86,32 +86,32 @@ class StatusTest {
 
     @Test
     void shows_the_engine_error_of_a_node_with_an_expired_certificate() {
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         simulation
                 .engine("m-2")
                 .member()
                 .setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
-        assertThat(skep.type("status").out())
+        assertThat(skep.run("status").out())
                 .contains("Error: m-2: ", "its engine reports: x509: certificate has expired or is not yet valid");
     }
 
     @Test
     void turning_autolock_on_is_no_drift() throws IOException {
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("swarm {}", "swarm { autolock = true }"));
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
-        assertThat(skep.type("status").out()).contains("No drift.");
-        assertThat(skep.type("plan", "-refresh-only").out()).doesNotContain("locked");
+        assertThat(skep.run("status").out()).contains("No drift.");
+        assertThat(skep.run("plan", "-refresh-only").out()).doesNotContain("locked");
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        assertThat(skep.type("plan").out()).doesNotContain("outside");
+        assertThat(skep.run("plan").out()).doesNotContain("outside");
     }
 
     @Test
     void prints_the_status_as_json() {
-        skep.type("apply", "-auto-approve");
-        Left result = skep.type("status", "-json");
+        skep.run("apply", "-auto-approve");
+        RunResult result = skep.run("status", "-json");
 
         assertThat(result.exit()).isZero();
         assertThat(result.out())
@@ -121,28 +121,28 @@ class StatusTest {
 
     @Test
     void reports_a_stopped_host_as_stopped_and_not_as_drift() {
-        skep.type("apply", "-auto-approve");
-        skep.type("stop", "m-2", "-auto-approve");
+        skep.run("apply", "-auto-approve");
+        skep.run("stop", "m-2", "-auto-approve");
 
-        String status = skep.type("status").out();
+        String status = skep.run("status").out();
         String raftView = "m-2   manager (unreachable)  down";
 
         assertThat(status).contains("Managers: 2 of 3 reachable", raftView);
         assertThat(status.replace(raftView, ""))
                 .contains("m-2: the host is stopped.", " start m-2")
                 .doesNotContain("outside of skep", "is unreachable", " activate");
-        assertThat(skep.type("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2: the host is stopped");
+        assertThat(skep.run("status", "-json").out()).contains("\"state\":\"stopped\"", "m-2: the host is stopped");
     }
 
     @Test
     void prints_a_warning_for_several_hosts_once_and_keeps_each_in_json() {
-        skep.type("apply", "-auto-approve");
-        skep.type("stop", "-all", "-auto-approve");
+        skep.run("apply", "-auto-approve");
+        skep.run("stop", "-all", "-auto-approve");
 
-        assertThat(skep.type("status").out())
+        assertThat(skep.run("status").out())
                 .containsOnlyOnce("the host is stopped.")
                 .contains("m-0: the host is stopped.", " start -all", "The same applies to m-1, m-2.");
-        assertThat(skep.type("status", "-json").out())
+        assertThat(skep.run("status", "-json").out())
                 .contains("m-1: the host is stopped.", "m-2: the host is stopped.");
     }
 
@@ -155,26 +155,26 @@ class StatusTest {
                 }
                 """);
 
-        assertThat(skep.type("apply", "-auto-approve").out()).contains("Initialize the swarm on m-0");
-        assertThat(skep.type("status").out())
+        assertThat(skep.run("apply", "-auto-approve").out()).contains("Initialize the swarm on m-0");
+        assertThat(skep.run("status").out())
                 .contains("\nm-1 ", "\ndb (database) ")
                 .doesNotContain("m[");
-        assertThat(skep.type("doctor", "-no-ports").out()).contains("\ndb (database) ");
-        assertThat(skep.type("doctor", "-no-ports", "-json").out()).contains("\"name\":\"database\"");
-        assertThat(skep.type("audit").out()).contains("db (database)");
-        assertThat(skep.type("stop", "database", "-auto-approve").exit()).isZero();
-        assertThat(skep.type("status").out()).contains("database: the host is stopped.");
+        assertThat(skep.run("doctor", "-no-ports").out()).contains("\ndb (database) ");
+        assertThat(skep.run("doctor", "-no-ports", "-json").out()).contains("\"name\":\"database\"");
+        assertThat(skep.run("audit").out()).contains("db (database)");
+        assertThat(skep.run("stop", "database", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("status").out()).contains("database: the host is stopped.");
     }
 
     @Test
     void reports_the_unfinished_changes_of_a_failed_apply() throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
-        skep.type("apply", "-auto-approve");
+        skep.run("apply", "-auto-approve");
 
-        assertThat(skep.type("status").out())
+        assertThat(skep.run("status").out())
                 .contains("not created", "engine.m[0] has an unfinished change")
                 .doesNotContain("No drift");
-        assertThat(skep.type("status", "-json").out()).contains("\"unfinished\":[\"engine.m[0]\"");
+        assertThat(skep.run("status", "-json").out()).contains("\"unfinished\":[\"engine.m[0]\"");
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -64,7 +64,7 @@ class TaskImpactTest {
 
     @BeforeEach
     void createEmptyFleet() {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
     }
 
     @AfterEach
@@ -213,7 +213,7 @@ class TaskImpactTest {
         deploy("");
         write(settings.replace("  ", "\n") + "\nenv = { A = \"b\" }");
 
-        Left apply = run("apply", "-auto-approve");
+        RunResult apply = run("apply", "-auto-approve");
 
         assertThat((apply.out() + apply.err()).replaceAll("\\s+", " ")).contains("Tasks will have no node", error);
         assertThat(apply.exit()).isNotZero();
@@ -259,14 +259,14 @@ class TaskImpactTest {
                 .toList();
     }
 
-    private Left run(String... arguments) {
+    private RunResult run(String... arguments) {
         return new SimulatedSkep(directory, world, clock)
                 .with(Map.of("SKEP_VAR_volume", "canary-volume", "SKEP_VAR_where", "node.labels.db==yes"))
-                .type(arguments);
+                .run(arguments);
     }
 
     private String succeed(String... arguments) {
-        Left result = run(arguments);
+        RunResult result = run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out() + result.err();
     }

@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -40,15 +40,15 @@ class TlsTest {
     private Path directory;
 
     private final FakePace clock = new FakePace();
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), clock, Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), clock, Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), clock);
 
     @BeforeEach
     void setUp() throws Exception {
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertSuccess(skep.run("apply", "-auto-approve"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class TlsTest {
         assertThat(directory.resolve(".skep/tls/alice/key.pem")).exists();
         assertThat(directory.resolve(".skep/tls/bob/cert.pem")).exists();
         assertNoChanges();
-        String state = assertSuccess(skep.type("state", "pull")).out();
+        String state = assertSuccess(skep.run("state", "pull")).out();
         assertThat(state).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
     }
 
@@ -72,12 +72,12 @@ class TlsTest {
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1"));
         String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
 
-        Left planned = skep.type("plan");
+        RunResult planned = skep.run("plan");
         assertThat(planned.out())
                 .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
                 .contains("9 to change")
                 .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
-        Left rotated = assertSuccess(skep.type("apply", "-auto-approve"));
+        RunResult rotated = assertSuccess(skep.run("apply", "-auto-approve"));
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");
         assertThat(simulation.file("m-0", "/etc/docker/server.pem")).hasValue(before);
@@ -86,8 +86,8 @@ class TlsTest {
         assertNoChanges();
 
         clock.pause(Duration.ofHours(25));
-        assertThat(skep.type("plan").out()).contains("the overlap with the previous CA has ended");
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertThat(skep.run("plan").out()).contains("the overlap with the previous CA has ended");
+        assertSuccess(skep.run("apply", "-auto-approve"));
         assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(2);
         assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
@@ -98,24 +98,24 @@ class TlsTest {
     @Test
     void warns_about_and_renews_expiring_certificates_and_rotates_on_request() throws Exception {
         clock.pause(Duration.ofDays(340));
-        Left status = skep.type("status");
+        RunResult status = skep.run("status");
         assertThat(status.out())
                 .contains("CERTIFICATE EXPIRES")
                 .contains("The certificate of the engine on m-0 expires on")
                 .contains("The certificate of client alice expires on");
-        assertThat(skep.type("status", "-json").out())
+        assertThat(skep.run("status", "-json").out())
                 .contains("\"certificate\":\"ends on 2027-01-01\",\"certificate_ends\":\"2027-01-01T");
-        assertThat(skep.type("doctor", "-no-ports").out())
+        assertThat(skep.run("doctor", "-no-ports").out())
                 .contains("The certificate of the engine on m-0 expires on 2027-01-01");
-        assertThat(skep.type("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertThat(skep.run("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
+        assertSuccess(skep.run("apply", "-auto-approve"));
         assertNoChanges();
-        assertThat(skep.type("status").out()).doesNotContain("The certificate of the engine");
+        assertThat(skep.run("status").out()).doesNotContain("The certificate of the engine");
 
         String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
         String clientKey = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertSuccess(skep.run("apply", "-auto-approve"));
         assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
                 .isNotEqualTo(before);
         assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(clientKey);
@@ -130,45 +130,44 @@ class TlsTest {
 
         writeTopology(TOPOLOGY.replace(
                 "tls { listen = \"0.0.0.0\" }", "tls {\n listen = \"0.0.0.0\"\n sans = [\"docker.example\"]\n }"));
-        Left refused = skep.type("apply", "-auto-approve");
+        RunResult refused = skep.run("apply", "-auto-approve");
         assertThat(refused.exit()).isNotZero();
         assertThat(refused.out() + refused.err())
                 .contains("Missing CA private key", "engine.m[0]", "Copy the .skep/tls directory");
 
         Files.move(directory.resolve("elsewhere"), keys);
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertSuccess(skep.run("apply", "-auto-approve"));
         assertNoChanges();
     }
 
     @Test
     void env_and_config_print_the_connection_settings_of_an_engine() {
-        Left env = assertSuccess(skep.type("env", "-shell=sh", "m-0"));
+        RunResult env = assertSuccess(skep.run("env", "-shell=sh", "m-0"));
         assertThat(env.out())
                 .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
                 .contains("DOCKER_CERT_PATH=" + directory.resolve(".skep/tls/alice"))
                 .contains("eval \"$(");
-        assertThat(assertSuccess(skep.type("env", "-shell=fish", "-client=bob", "m-0"))
+        assertThat(assertSuccess(skep.run("env", "-shell=fish", "-client=bob", "m-0"))
                         .out())
                 .contains("set -gx DOCKER_CERT_PATH '" + directory.resolve(".skep/tls/bob") + "';", "| source");
-        assertThat(assertSuccess(skep.type("env", "-shell=powershell", "-unset"))
-                        .out())
+        assertThat(assertSuccess(skep.run("env", "-shell=powershell", "-unset")).out())
                 .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
-        assertThat(assertSuccess(skep.type("config", "m-1")).out())
+        assertThat(assertSuccess(skep.run("config", "m-1")).out())
                 .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
-        assertThat(skep.type("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
-        assertThat(skep.type("env", "m-4").err()).contains("Did you mean");
-        assertThat(skep.type("env", "-client=carol", "m-0").err()).contains("Available clients: alice, bob.");
-        assertThat(skep.type("env", "-shell=dos", "m-0").err()).contains("Supported shells: sh, fish");
+        assertThat(skep.run("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
+        assertThat(skep.run("env", "m-4").err()).contains("Did you mean");
+        assertThat(skep.run("env", "-client=carol", "m-0").err()).contains("Available clients: alice, bob.");
+        assertThat(skep.run("env", "-shell=dos", "m-0").err()).contains("Supported shells: sh, fish");
     }
 
     @Test
     void docker_contexts_follow_renewals_and_are_removed_with_their_engine() throws Exception {
         Path dockerConfig = directory.resolve("docker");
         SimulatedSkep withDockerConfig = skep.with(Map.of("DOCKER_CONFIG", dockerConfig.toString()));
-        assertThat(assertSuccess(withDockerConfig.type("context", "create", "m-0"))
+        assertThat(assertSuccess(withDockerConfig.run("context", "create", "m-0"))
                         .out())
                 .contains("docker context use shop-m-0");
-        assertSuccess(withDockerConfig.type("context", "create", "-name=other", "-client=bob", "m-1"));
+        assertSuccess(withDockerConfig.run("context", "create", "-name=other", "-client=bob", "m-1"));
         Path meta;
         try (Stream<Path> contextDirectories = Files.list(dockerConfig.resolve("contexts/meta"))) {
             meta = contextDirectories
@@ -182,12 +181,12 @@ class TlsTest {
         assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
 
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
-        assertSuccess(withDockerConfig.type("apply", "-auto-approve"));
+        assertSuccess(withDockerConfig.run("apply", "-auto-approve"));
         assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
-        assertSuccess(withDockerConfig.type("context", "rm", "other"));
-        assertThat(withDockerConfig.type("context", "rm", "other").err())
+        assertSuccess(withDockerConfig.run("context", "rm", "other"));
+        assertThat(withDockerConfig.run("context", "rm", "other").err())
                 .contains("Docker context \"other\" was not created by skep");
-        assertSuccess(withDockerConfig.type("destroy", "-auto-approve"));
+        assertSuccess(withDockerConfig.run("destroy", "-auto-approve"));
         assertThat(files).doesNotExist();
         assertThat(meta).doesNotExist();
         assertThat(directory.resolve(".skep/contexts")).doesNotExist();
@@ -205,10 +204,10 @@ class TlsTest {
     void removing_the_tls_blocks_removes_all_certificates() throws Exception {
         writeTopology(
                 TOPOLOGY.replace("tls { listen = \"0.0.0.0\" }", "").replaceFirst("(?s)tls \\{\\n  clients.*", ""));
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
         assertThat(plan.out()).contains("client.alice", "tls.authority");
 
-        assertSuccess(skep.type("apply", "-auto-approve"));
+        assertSuccess(skep.run("apply", "-auto-approve"));
 
         assertThat(simulation.file("m-0", "/etc/docker/server.pem")).isEmpty();
         assertThat(simulation.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
@@ -220,7 +219,7 @@ class TlsTest {
     void reports_invalid_settings_with_their_location() throws Exception {
         writeTopology(
                 TOPOLOGY.replace("listen = \"0.0.0.0\"", "sans = [\"a b\"]").replace("\"bob\"", "\"b/c\""));
-        Left result = skep.type("validate");
+        RunResult result = skep.run("validate");
 
         assertThat(result.exit()).isNotZero();
         assertThat(result.out() + result.err())
@@ -236,18 +235,18 @@ class TlsTest {
     void a_docker_context_is_kept_if_only_the_local_certificates_are_missing() throws Exception {
         SimulatedSkep withDockerConfig =
                 skep.with(Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()));
-        assertSuccess(withDockerConfig.type("context", "create", "m-0"));
+        assertSuccess(withDockerConfig.run("context", "create", "m-0"));
         Files.move(directory.resolve(".skep/tls/alice"), directory.resolve("moved"));
         writeTopology(TOPOLOGY + "host \"extra\" {\n driver \"simulated\" {}\n}\n");
 
-        Left applied = assertSuccess(withDockerConfig.type("apply", "-auto-approve", "-target=host.extra"));
+        RunResult applied = assertSuccess(withDockerConfig.run("apply", "-auto-approve", "-target=host.extra"));
 
         assertThat(applied.err()).contains("Docker context \"shop-m-0\" was not updated", "not on this machine");
         try (Stream<Path> files = Files.walk(directory.resolve("docker"))) {
             assertThat(files.filter(file -> file.endsWith("key.pem")).map(TlsTest::readText))
                     .containsExactly(readText(directory.resolve("moved/key.pem")));
         }
-        assertSuccess(withDockerConfig.type("context", "rm", "shop-m-0"));
+        assertSuccess(withDockerConfig.run("context", "rm", "shop-m-0"));
     }
 
     private void writeTopology(String topology) throws IOException {
@@ -255,11 +254,11 @@ class TlsTest {
     }
 
     private void assertNoChanges() {
-        Left result = skep.type("plan", "-detailed-exitcode");
+        RunResult result = skep.run("plan", "-detailed-exitcode");
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
     }
 
-    private static Left assertSuccess(Left result) {
+    private static RunResult assertSuccess(RunResult result) {
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result;
     }

@@ -24,7 +24,7 @@ class TwentyWorkersTest {
     @TempDir
     private Path directory;
 
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
@@ -32,9 +32,9 @@ class TwentyWorkersTest {
         simulation.close();
         Files.copy(EXAMPLE, directory.resolve("main.hcl"));
         Pace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.KIND);
+        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     @AfterEach
@@ -54,7 +54,7 @@ class TwentyWorkersTest {
                             task.path("Status").path("State").asString("").equals("running"))
                     .hasSize(40);
         });
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
@@ -62,7 +62,7 @@ class TwentyWorkersTest {
         String lost = simulation.names().getLast();
         simulation.vanish(lost);
 
-        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
         assertThat(simulation.names()).hasSize(23).contains(lost);
         assertThat(simulation.swarms())
@@ -72,7 +72,7 @@ class TwentyWorkersTest {
 
     @Test
     void destroy_removes_every_host() {
-        assertThat(skep.type("destroy", "-auto-approve").exit()).isZero();
+        assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
 
         assertThat(simulation.names()).isEmpty();
     }

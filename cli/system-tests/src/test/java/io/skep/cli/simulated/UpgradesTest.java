@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -62,7 +62,7 @@ class UpgradesTest {
     private final List<String> replicaShortfalls = new ArrayList<>();
     private final TreeSet<String> brokenHosts = new TreeSet<>();
     private boolean watching;
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
 
     @BeforeEach
@@ -72,7 +72,7 @@ class UpgradesTest {
         simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RestartRecordingFate());
         skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         watching = true;
         restartedHosts.clear();
     }
@@ -86,8 +86,8 @@ class UpgradesTest {
     void upgrades_the_canary_then_the_workers_and_the_leader_last() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.5"));
 
-        Left plan = skep.type("plan", "-full");
-        Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
+        RunResult plan = skep.run("plan", "-full");
+        RunResult upgraded = skep.run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
                 .contains("engine.worker[\\\"foxtrot\\\"], "
@@ -98,7 +98,7 @@ class UpgradesTest {
         assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(replicaShortfalls).isEmpty();
         assertThat(availabilities()).containsOnly("active");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
@@ -106,8 +106,8 @@ class UpgradesTest {
         writeTopology(TOPOLOGY.replace(
                 "{ version = \"27.5\" }", "{\n  version  = \"27.5\"\n  log_opts = { max-size = \"5m\" }\n}"));
 
-        Left plan = skep.type("plan", "-full");
-        Left changed = skep.type("apply", "-auto-approve", "-parallelism=1");
+        RunResult plan = skep.run("plan", "-full");
+        RunResult changed = skep.run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(plan.out())
                 .contains(
@@ -115,14 +115,14 @@ class UpgradesTest {
         assertThat(changed.err()).isEmpty();
         assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(replicaShortfalls).isEmpty();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
     void updates_swarm_settings_only_after_every_node_is_back() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.5").replace("swarm {\n", "swarm {\n  task_history_limit = 7\n"));
 
-        Left upgraded = skep.type("apply", "-auto-approve", "-parallelism=1");
+        RunResult upgraded = skep.run("apply", "-auto-approve", "-parallelism=1");
 
         assertThat(upgraded.err()).isEmpty();
         assertThat(upgraded.out())
@@ -131,7 +131,7 @@ class UpgradesTest {
                         "Drain charlie before its engine restarts: done",
                         "Update the swarm's settings: done");
         assertThat(replicaShortfalls).isEmpty();
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
@@ -139,7 +139,7 @@ class UpgradesTest {
         writeTopology(TOPOLOGY.replace("27.5", "28.5"));
         brokenHosts.add("foxtrot");
 
-        Left stopped = skep.type("apply", "-auto-approve");
+        RunResult stopped = skep.run("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
         assertThat(stopped.err() + stopped.out()).contains("foxtrot");
@@ -148,10 +148,10 @@ class UpgradesTest {
         assertThat(replicaShortfalls).isEmpty();
 
         brokenHosts.clear();
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         assertThat(restartedHosts).hasSize(7).startsWith("foxtrot");
         assertThat(availabilities()).containsOnly("active");
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     @Test
@@ -159,8 +159,8 @@ class UpgradesTest {
         writeTopology(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
         simulation.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
 
-        Left stopped = skep.type("apply", "-auto-approve");
-        Left retry = skep.type("apply", "-auto-approve");
+        RunResult stopped = skep.run("apply", "-auto-approve");
+        RunResult retry = skep.run("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
         assertThat(stopped.out() + stopped.err()).contains("service web runs 6 of 7 tasks", "The upgrade has stopped");
@@ -169,7 +169,7 @@ class UpgradesTest {
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
 
         simulation.swarms().forEach(swarm -> swarm.has(image(swarm)));
-        assertThat(skep.type("apply", "-auto-approve").err()).isEmpty();
+        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         assertThat(restartedHosts).hasSize(7);
         assertThat(availabilities()).containsOnly("active");
     }
@@ -178,7 +178,7 @@ class UpgradesTest {
     void refuses_an_unknown_canary_with_its_location() throws IOException {
         writeTopology(TOPOLOGY.replace("[\"foxtrot\"]", "[\"zulu\"]"));
 
-        Left plan = skep.type("plan");
+        RunResult plan = skep.run("plan");
 
         assertThat(plan.exit()).isEqualTo(8);
         assertThat(plan.err()).contains("Unknown canary host", "\"zulu\"", "main.hcl:");
@@ -188,7 +188,7 @@ class UpgradesTest {
     void rejects_a_batch_size_of_zero_with_its_location() throws IOException {
         writeTopology(TOPOLOGY.replace("batch   = 2", "batch   = 0"));
 
-        Left validated = skep.type("validate");
+        RunResult validated = skep.run("validate");
 
         assertThat(validated.exit()).isEqualTo(1);
         assertThat(validated.err() + validated.out())
@@ -199,7 +199,7 @@ class UpgradesTest {
     void warns_about_a_version_with_a_known_issue() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.2"));
 
-        Left validated = skep.type("validate");
+        RunResult validated = skep.run("validate");
 
         assertThat(validated.exit()).isZero();
         assertThat(validated.out() + validated.err())
@@ -210,7 +210,7 @@ class UpgradesTest {
     void changing_the_upgrade_policy_plans_no_changes() throws IOException {
         writeTopology(TOPOLOGY.replace("batch   = 2", "batch   = 3"));
 
-        assertThat(skep.type("plan").out()).contains("No changes.");
+        assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
     private static String image(FakeSwarm swarm) {

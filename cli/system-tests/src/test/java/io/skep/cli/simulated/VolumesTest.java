@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,17 +44,17 @@ class VolumesTest {
         SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
 
-        assertThat(skep.type("plan").out())
+        assertThat(skep.run("plan").out())
                 .containsSubsequence("\nVolumes\n", "volume.data will be created", "service.db will be created")
                 .doesNotContain("Secrets and configs");
-        Left applied = skep.type("apply", "-auto-approve");
+        RunResult applied = skep.run("apply", "-auto-approve");
 
         assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
         assertThat(applied.out()).containsSubsequence("volume.data:", "Create service db: done");
-        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
         Files.writeString(
                 directory.resolve("main.hcl"), TOPOLOGY.replace("\"csi\"", "\"csi\"\navailability = \"drain\""));
-        assertThat(skep.type("plan").out()).contains("service.db  (tasks that use a drained cluster volume)");
-        assertThat(skep.type("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
+        assertThat(skep.run("plan").out()).contains("service.db  (tasks that use a drained cluster volume)");
+        assertThat(skep.run("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
     }
 }

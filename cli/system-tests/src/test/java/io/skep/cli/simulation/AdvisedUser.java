@@ -1,7 +1,7 @@
 package io.skep.cli.simulation;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulated.invariants.AdviceWorks;
 import io.skep.cli.simulated.invariants.AdviceWorks.Violated;
@@ -71,7 +71,7 @@ final class AdvisedUser {
         }
         if (!run(List.of("plan", "-detailed-exitcode"))) {
             throw new Violated("the plan after a successful apply is not empty:\n"
-                    + skep.with(environment).type("plan").out());
+                    + skep.with(environment).run("plan").out());
         }
     }
 
@@ -134,7 +134,7 @@ final class AdvisedUser {
                                     later -> later.path("arguments").toString().contains("recover"))
                     && world.names().stream()
                             .anyMatch(host -> world.engine(host).silenced())) {
-                world.mend();
+                world.repair();
                 steps.clear();
             }
         } else if (Stream.of("Continue only", "Otherwise, continue", "must stay a worker")
@@ -164,7 +164,7 @@ final class AdvisedUser {
         if (List.of("apply", "destroy").contains(command.getFirst()) || command.contains("-disaster")) {
             arguments.add("-auto-approve");
         }
-        Left result = skep.with(environment).type(arguments.toArray(String[]::new));
+        RunResult result = skep.with(environment).run(arguments.toArray(String[]::new));
         List<JsonNode> events = result.out().lines().map(EngineJson::parse).toList();
         transcript
                 .append("$ skep ")

@@ -46,7 +46,7 @@ public final class DisasterRun implements AutoCloseable {
     private final SimulatedWorld world;
     private final AdviceWorks invariant;
     private final AdvisedUser user;
-    private Fate faults = Fate.KIND;
+    private Fate faults = Fate.NONE;
     private int faultsEnd;
     private TopologyShape shape = TopologyShape.parse("");
 
@@ -69,7 +69,7 @@ public final class DisasterRun implements AutoCloseable {
 
     /** Performs an operation. */
     public void perform(Operation operation) throws AdviceWorks.Violated, InterruptedException {
-        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, clock);
+        faults = operation.faults().isEmpty() ? Fate.NONE : new HostFaults(operation.faults(), "", world, clock);
         faultsEnd = user.commandCount() + COMMANDS_WITH_FAULTS;
         switch (operation.verb()) {
             case "follow" -> converge(TopologyShape.parse(operation.argument()));
@@ -99,7 +99,7 @@ public final class DisasterRun implements AutoCloseable {
     private void converge(TopologyShape desired) throws AdviceWorks.Violated {
         write(desired);
         user.achieve(List.of("apply"));
-        faults = Fate.KIND;
+        faults = Fate.NONE;
         user.checkNothingLeftToDo();
         invariant.checkConverged(shape);
     }

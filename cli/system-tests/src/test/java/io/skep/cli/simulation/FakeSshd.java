@@ -83,7 +83,7 @@ public final class FakeSshd {
     }
 
     private static String newKey() {
-        return SshKey.make("host").publicLine().replace(" host", "");
+        return SshKey.generate("host").publicLine().replace(" host", "");
     }
 
     private final class Session implements Connection {

@@ -95,7 +95,7 @@ public final class SimulationHarness implements AutoCloseable {
     private ProcessLifetime life = ProcessLifetime.unlimited();
     private boolean running;
     private boolean killed;
-    private Fate faults = Fate.KIND;
+    private Fate faults = Fate.NONE;
     private int writeCount;
     private boolean faultFree = true;
     private StopSignal stop = new StopSignal();
@@ -225,7 +225,7 @@ public final class SimulationHarness implements AutoCloseable {
                         .run(cachedTopology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
                         .plan());
             case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
-            case "mend" -> world.mend();
+            case "repair" -> world.repair();
             default -> disturb(operation.verb(), operation.argument());
         }
         return new RunResult(
@@ -244,7 +244,7 @@ public final class SimulationHarness implements AutoCloseable {
     /** Injects a fault into a host, unless the swarm cannot tolerate losing that host. */
     private void disturb(String verb, String host) {
         faultFree = false;
-        if (!world.spares(host)) {
+        if (!world.canLose(host)) {
             return;
         }
         switch (verb) {
@@ -282,7 +282,7 @@ public final class SimulationHarness implements AutoCloseable {
     private RunResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanSource planSource)
             throws InterruptedException {
         life = operation.kill() != 0 ? ProcessLifetime.killedAt(operation.kill()) : ProcessLifetime.unlimited();
-        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, clock);
+        faults = operation.faults().isEmpty() ? Fate.NONE : new HostFaults(operation.faults(), "", world, clock);
         store.attach(life);
         stop = new StopSignal();
         faultFree &= operation.kill() == 0 && operation.faults().isEmpty();
@@ -318,7 +318,7 @@ public final class SimulationHarness implements AutoCloseable {
                 .toList()));
         failure.ifPresent(cause -> messages.add(String.valueOf(cause.getMessage())));
         running = false;
-        faults = Fate.KIND;
+        faults = Fate.NONE;
         List<String> stepIds = List.copyOf(startedStepIds);
         startedStepIds.clear();
         life = ProcessLifetime.unlimited();
@@ -471,7 +471,7 @@ public final class SimulationHarness implements AutoCloseable {
                     && Optional.ofNullable(world.engine(host).swarm())
                             .filter(swarm -> UnlockKeyOperator.managerCount(swarm) > 1)
                             .isPresent();
-            if (restartsOneOfSeveralManagers && !world.spares(host)) {
+            if (restartsOneOfSeveralManagers && !world.canLose(host)) {
                 violations.add(
                         "QuorumHeld: the engine on " + host + " was restarted, but the swarm has no quorum without it");
             }

@@ -53,7 +53,7 @@ class LocalKeysTest {
                 List.of("apply", "-auto-approve", "-var=hosts=2", "-refresh=false"),
                 List.of("apply", root.resolve("next.plan").toString()),
                 List.of("destroy", "-auto-approve"))) {
-            SimulatedSkep.Left result = bob.execute(command.toArray(String[]::new));
+            SimulatedSkep.RunResult result = bob.execute(command.toArray(String[]::new));
             assertThat(result.exit()).as("%s", command).isEqualTo(1);
             assertThat(result.out() + result.err()).as("%s", command).contains(SSH_KEY, "is missing");
         }
@@ -91,7 +91,7 @@ class LocalKeysTest {
         ann.run("apply", "-auto-approve");
         ann.run("stop", "h-0", "-auto-approve");
 
-        SimulatedSkep.Left result = bob.execute("start", "h-0", "-auto-approve");
+        SimulatedSkep.RunResult result = bob.execute("start", "h-0", "-auto-approve");
 
         assertThat(result.out() + result.err()).contains(SSH_KEY, "is missing");
         assertThat(bob.file("keys")).doesNotExist();
@@ -132,9 +132,9 @@ class LocalKeysTest {
     @Test
     void a_simulated_host_rejects_another_key() throws IOException {
         ann.run("apply", "-auto-approve");
-        Files.write(ann.file(SSH_KEY), SshKey.make("other").privateFile());
+        Files.write(ann.file(SSH_KEY), SshKey.generate("other").privateFile());
 
-        SimulatedSkep.Left result = ann.execute("plan");
+        SimulatedSkep.RunResult result = ann.execute("plan");
 
         assertThat(result.out() + result.err()).contains("permission denied");
     }

@@ -74,7 +74,7 @@ class SharedKeysTest {
         FakePace clock = new FakePace();
         try (SimulatedWorld world = SimulatedWorld.inMemory(ann.file(""), clock, observer)) {
             assertThat(new SimulatedSkep(ann.directory(), world, clock)
-                            .type("apply", "-auto-approve")
+                            .run("apply", "-auto-approve")
                             .exit())
                     .isZero();
         }

@@ -84,12 +84,12 @@ record Teammate(Path root, String name) {
         return directory().resolve(".skep").resolve(path);
     }
 
-    SimulatedSkep.Left execute(String... arguments) {
-        return new SimulatedSkep(directory(), new FakePace()).type(arguments);
+    SimulatedSkep.RunResult execute(String... arguments) {
+        return new SimulatedSkep(directory(), new FakePace()).run(arguments);
     }
 
-    SimulatedSkep.Left run(String... arguments) {
-        SimulatedSkep.Left result = execute(arguments);
+    SimulatedSkep.RunResult run(String... arguments) {
+        SimulatedSkep.RunResult result = execute(arguments);
         assertThat(result.exit())
                 .as("%s: %s%s", List.of(arguments), result.out(), result.err())
                 .isZero();

@@ -2,7 +2,7 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ class ExpectedFailuresTest {
 
     @Test
     void accepts_expected_failures_of_variables_checks_and_policies() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "too_many" {
                   command = plan
                   variables { workers = 7 }
@@ -50,7 +50,7 @@ class ExpectedFailuresTest {
 
     @Test
     void reports_unexpected_failures() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "rather_many" {
                   variables { workers = 3 }
                 }
@@ -67,7 +67,7 @@ class ExpectedFailuresTest {
 
     @Test
     void fails_a_run_whose_expected_failure_does_not_occur() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "few" {
                   command = plan
                   expect_failures = [
@@ -89,7 +89,7 @@ class ExpectedFailuresTest {
 
     @Test
     void fails_a_run_whose_expected_failure_prevents_the_apply() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "too_many" {
                   variables { workers = 7 }
                   expect_failures = [var.workers]
@@ -126,7 +126,7 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "planned" {
                   command         = plan
                   expect_failures = [network.front]
@@ -147,7 +147,7 @@ class ExpectedFailuresTest {
 
     @Test
     void rejects_an_undeclared_name_in_expect_failures() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "wrong" {
                   command         = plan
                   expect_failures = [check.fex, service.wob]

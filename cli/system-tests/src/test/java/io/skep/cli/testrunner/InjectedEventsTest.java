@@ -2,7 +2,7 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ class InjectedEventsTest {
 
     @Test
     void detects_and_recreates_a_vanished_host() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "made" {}
                 run "missed" {
                   command = plan
@@ -59,7 +59,7 @@ class InjectedEventsTest {
 
     @Test
     void faults_last_for_one_run_and_can_be_expected() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "broken" {
                   world { faults = { seed = 1, fail = 1 } }
                   expect_failures = [host.manager, host.worker]
@@ -84,7 +84,7 @@ class InjectedEventsTest {
                 }
                 run "never" {}
                 """;
-        Left result = playground.runTest(text);
+        RunResult result = playground.runTest(text);
 
         assertThat(result.err()).containsIgnoringWhitespaces("Apply failed", "a simulated fault");
         assertThat(result.out()).contains("run \"broken\"... fail", "run \"never\"... skip", "1 skipped");
@@ -93,7 +93,7 @@ class InjectedEventsTest {
 
     @Test
     void reboots_and_disconnects_hosts_and_advances_the_clock() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "made" {}
                 run "rebooted" {
                   world {
@@ -113,7 +113,7 @@ class InjectedEventsTest {
 
     @Test
     void reports_an_invalid_world_block_with_its_location() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "wrong" {
                   world {
                     vanish = ["ghost"]

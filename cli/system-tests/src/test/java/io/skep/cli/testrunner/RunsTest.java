@@ -2,7 +2,7 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ class RunsTest {
 
     @Test
     void assertions_see_applied_values_regardless_of_the_driver() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "all_there" {
                   variables { workers = 2 }
                   assert {
@@ -61,7 +61,7 @@ class RunsTest {
 
     @Test
     void a_failed_assertion_shows_its_location_and_values_and_later_runs_continue() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "wrong" {
                   assert {
                     condition     = length(host.worker) == var.workers + 1
@@ -89,7 +89,7 @@ class RunsTest {
 
     @Test
     void runs_of_a_file_share_a_sandbox_and_see_earlier_outputs() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "first" {}
                 run "second" {
                   variables { workers = length(run.first.names) + 1 }
@@ -123,7 +123,7 @@ class RunsTest {
                 """;
         playground.write("one.skeptest.hcl", text).write("tests/two.skeptest.hcl", text);
 
-        Left result = playground.run("test");
+        RunResult result = playground.run("test");
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("one.skeptest.hcl... pass", "tests/two.skeptest.hcl... pass", "4 passed");
@@ -131,7 +131,7 @@ class RunsTest {
 
     @Test
     void a_plan_run_knows_stored_values_but_not_those_of_new_resources() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "made" {}
                 run "more" {
                   command = plan
@@ -163,7 +163,7 @@ class RunsTest {
     void rejects_an_unknown_output_of_a_plan_run_as_a_variable_value() throws IOException {
         playground.write("more.hcl", "variable \"other\" {\n  type = string\n  default = \"\"\n}\n");
 
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "planned" { command = plan }
                 run "next" {
                   variables { other = run.planned.first }
@@ -176,14 +176,14 @@ class RunsTest {
 
     @Test
     void supports_the_options_of_the_plan_command() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "made" {}
-                run "anew" {
+                run "recreated" {
                   command = plan
                   plan_options { replace = [host.worker[0]] }
                   assert {
                     condition     = contains([for c in plan.resource_changes : c.address if contains(c.change.actions, "delete")], "host.worker[0]")
-                    error_message = "It is made anew."
+                    error_message = "It is recreated."
                   }
                 }
                 run "some" {
@@ -219,7 +219,7 @@ class RunsTest {
 
     @Test
     void never_shows_a_secret() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "secret" {
                   command = plan
                   assert {
@@ -256,7 +256,7 @@ class RunsTest {
                 }
                 """);
 
-        Left result = playground.run("test", "-var", "workers=2", "-var=key=x");
+        RunResult result = playground.run("test", "-var", "workers=2", "-var=key=x");
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("2 passed");
@@ -270,7 +270,7 @@ class RunsTest {
                 run "made" {}
                 """);
 
-        Left result = playground.run("test", "-verbose");
+        RunResult result = playground.run("test", "-verbose");
 
         assertThat(result.out())
                 .containsSubsequence("run \"planned\"... pass", "to add", "run \"made\"... pass", "host.manager");

@@ -2,7 +2,7 @@ package io.skep.cli.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class TestFilesTest {
 
     @Test
     void reports_all_errors_in_a_file_and_runs_nothing() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 size = 3
                 rnu "typo" {}
                 run {}
@@ -72,12 +72,12 @@ class TestFilesTest {
 
     @Test
     void rejects_undeclared_variables_and_non_boolean_conditions() throws IOException {
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "unknown" {
                   variables { wrokers = 2 }
                 }
                 """);
-        Left secondResult = playground.runTest("""
+        RunResult secondResult = playground.runTest("""
                 run "no_truth" {
                   command = plan
                   assert {
@@ -108,7 +108,7 @@ class TestFilesTest {
         assertThat(playground.run("test", "-test-directory=other").out())
                 .contains("one.skeptest.hcl", "other/three", "2 passed")
                 .doesNotContain("two");
-        Left missing = playground.run("test", "-filter=two.skeptest.hcl");
+        RunResult missing = playground.run("test", "-filter=two.skeptest.hcl");
         assertThat(missing.err())
                 .contains("Test file two.skeptest.hcl was not found. "
                         + "Available test files: one.skeptest.hcl, tests/two.skeptest.hcl.");
@@ -117,7 +117,7 @@ class TestFilesTest {
 
     @Test
     void a_directory_without_tests_passes() {
-        Left result = playground.run("test");
+        RunResult result = playground.run("test");
 
         assertThat(result.out().strip()).isEqualTo("Success! 0 passed, 0 failed.");
         assertThat(result.exit()).isZero();
@@ -141,7 +141,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.run("validate", "-var=key=k");
+        RunResult result = playground.run("validate", "-var=key=k");
 
         assertThat(result.err())
                 .contains(
@@ -193,7 +193,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.run("test");
+        RunResult result = playground.run("test");
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("3 passed");
@@ -210,7 +210,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.run("test", "-json", "-verbose");
+        RunResult result = playground.run("test", "-json", "-verbose");
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines())
@@ -266,7 +266,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.runTest("run \"made\" {}\n");
+        RunResult result = playground.runTest("run \"made\" {}\n");
 
         assertThat(result.err()).isEmpty();
         assertThat(result.exit()).isZero();
@@ -282,7 +282,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.runTest("""
+        RunResult result = playground.runTest("""
                 run "made" {
                   assert {
                     condition     = contains([for c in plan.resource_changes : c.address if c.change.actions == ["create"]], "network.front")
@@ -308,7 +308,7 @@ class TestFilesTest {
                 }
                 """);
 
-        Left result = playground.runTest("run \"made\" {}\n");
+        RunResult result = playground.runTest("run \"made\" {}\n");
 
         assertThat(result.err()).isEmpty();
         assertThat(Files.exists(directory.resolve("was-started"))).isFalse();

@@ -1,7 +1,7 @@
 package io.skep.cli.testrunner;
 
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,12 +82,12 @@ public final class TestPlayground {
     }
 
     /** Writes a test file with the given content and runs it. Sets the one variable that has no default. */
-    public Left runTest(String text) throws IOException {
+    public RunResult runTest(String text) throws IOException {
         write("tests/one.skeptest.hcl", "variables { key = \"hush-hush\" }\n" + text);
-        return skep.type("test");
+        return skep.run("test");
     }
 
-    public Left run(String... args) {
-        return skep.type(args);
+    public RunResult run(String... args) {
+        return skep.run(args);
     }
 }

@@ -129,10 +129,10 @@ class HealthAgreementTest {
     @ParameterizedTest
     @MethodSource("faults")
     void all_four_report_the_same_problems_and_their_commands_work(Fault fault) throws Exception {
-        try (ServedFleet ui = new ServedFleet(directory, fault.topology(), Fate.KIND, "-interval=100ms")) {
+        try (ServedFleet ui = new ServedFleet(directory, fault.topology(), Fate.NONE, "-interval=100ms")) {
             fault.inject().accept(ui);
 
-            JsonNode findings = findings(ui.skep.type("status", "-json"));
+            JsonNode findings = findings(ui.skep.run("status", "-json"));
             List<String> summaries = findings.valueStream()
                     .map(finding -> text(finding, "/severity") + " " + text(finding, "/check") + " "
                             + text(finding, "/subject/name"))
@@ -143,13 +143,13 @@ class HealthAgreementTest {
                             ", ",
                             steps.stream().map(HealthAgreementTest::describe).toList()))
                     .isEqualTo(fault.steps());
-            assertThat(ui.skep.type("status").out()).contains(text(findings, "/0/what"));
+            assertThat(ui.skep.run("status").out()).contains(text(findings, "/0/what"));
 
-            SimulatedSkep.Left doctor = ui.skep.type("doctor", "-no-ports", "-no-latency", "-json");
+            SimulatedSkep.RunResult doctor = ui.skep.run("doctor", "-no-ports", "-no-latency", "-json");
             assertThat(findings(doctor)).isEqualTo(findings);
             assertThat(doctor.exit()).isEqualTo(fault.expected().startsWith("error") ? 1 : 0);
 
-            String metrics = ui.skep.type("status", "-prometheus").out();
+            String metrics = ui.skep.run("status", "-prometheus").out();
             assertThat(metrics).containsPattern("skep_problems\\{.*} " + summaries.size() + "\n");
             assertThat(metrics.lines()
                             .filter(line -> line.startsWith("skep_problem{"))
@@ -171,12 +171,12 @@ class HealthAgreementTest {
                 steps.forEach(
                         step -> ui.run((describe(step) + (fault.steps().startsWith("activate") ? "" : " -auto-approve"))
                                 .split(" ", -1)));
-                assertThat(findings(ui.skep.type("status", "-json"))).isEmpty();
+                assertThat(findings(ui.skep.run("status", "-json"))).isEmpty();
             }
         }
     }
 
-    private static JsonNode findings(SimulatedSkep.Left result) {
+    private static JsonNode findings(SimulatedSkep.RunResult result) {
         return EngineJson.parse(result.out().lines().toList().getLast()).path("findings");
     }
 

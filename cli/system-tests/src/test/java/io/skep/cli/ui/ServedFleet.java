@@ -106,7 +106,7 @@ final class ServedFleet implements AutoCloseable {
 
     /** Applies the topology and serves the fleet that the simulated driver stores in the directory, as for a user. */
     static ServedFleet stored(Path directory) throws IOException {
-        return new ServedFleet(directory, TOPOLOGY, Fate.KIND, true, "-interval=100ms");
+        return new ServedFleet(directory, TOPOLOGY, Fate.NONE, true, "-interval=100ms");
     }
 
     private ServedFleet(Path directory, String topology, Fate fate, boolean stored, String... flags)
@@ -146,7 +146,7 @@ final class ServedFleet implements AutoCloseable {
     }
 
     void run(String... arguments) {
-        SimulatedSkep.Left result = skep.type(arguments);
+        SimulatedSkep.RunResult result = skep.run(arguments);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
     }
 

@@ -37,7 +37,7 @@ class UiBrowserTest {
 
     @Test
     void the_page_follows_the_fleet_and_shows_data_only_as_text() throws Exception {
-        try (ServedFleet ui = new ServedFleet(directory, ServedFleet.TOPOLOGY, Fate.KIND, "-interval=100ms")) {
+        try (ServedFleet ui = new ServedFleet(directory, ServedFleet.TOPOLOGY, Fate.NONE, "-interval=100ms")) {
             browser.get(ui.url.resolve("/").toString());
             awaitText("The token is missing or wrong");
             browser.manage().logs().get(LogType.BROWSER); // discards the report of that refusal

@@ -30,7 +30,7 @@ class UiTest {
     private Path directory;
 
     private ServedFleet serve() throws IOException {
-        return new ServedFleet(directory, TOPOLOGY, Fate.KIND, "-interval=100ms", "-drift-interval=200ms");
+        return new ServedFleet(directory, TOPOLOGY, Fate.NONE, "-interval=100ms", "-drift-interval=200ms");
     }
 
     @Test
@@ -60,8 +60,8 @@ class UiTest {
             for (String path : List.of("../UiServer.class", "%2e%2e/assets/main.js", "nope.js", "api/logs/nope")) {
                 assertThat(ui.get(path).status()).as(path).isEqualTo(404);
             }
-            assertThat(ui.skep.type("ui", "-port=" + ui.url.getPort()).err()).contains("Cannot listen on " + host);
-            assertThat(ui.skep.type("ui", "-interval=5").err()).contains("Invalid value -interval=5");
+            assertThat(ui.skep.run("ui", "-port=" + ui.url.getPort()).err()).contains("Cannot listen on " + host);
+            assertThat(ui.skep.run("ui", "-interval=5").err()).contains("Invalid value -interval=5");
         }
     }
 
@@ -119,7 +119,7 @@ class UiTest {
             assertThat(broken.at("/sources/swarm/stale").asBoolean()).isTrue();
             assertThat(broken.at("/services/0/name").asString()).isEqualTo("web");
 
-            ui.world.mend();
+            ui.world.repair();
 
             assertThat(ui.awaitFleet(fleet -> fleet.path("problems").isEmpty())
                             .at("/sources/swarm/stale")
@@ -141,7 +141,7 @@ class UiTest {
                   protocol = "udp"
                   mode     = "host"
                 }""");
-        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.KIND, "-interval=100ms")) {
+        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.NONE, "-interval=100ms")) {
             assertThat(ui.awaitFleet(_ -> true).at("/services/0/ports"))
                     .extracting(JsonNode::asString)
                     .containsExactly("dynamic->53/udp (host mode)", "8080->80/tcp");
@@ -170,7 +170,7 @@ class UiTest {
           }
         }
         """;
-        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.KIND, "-interval=100ms")) {
+        try (ServedFleet ui = new ServedFleet(directory, topology, Fate.NONE, "-interval=100ms")) {
             ObjectNode db = ui.swarm().objects("services").stream()
                     .filter(service -> service.at("/Spec/Name").asString().equals("db"))
                     .findFirst()
@@ -279,10 +279,10 @@ class UiTest {
             try {
                 during = ui.awaitFleet(fleet -> fleet.at("/operation/done").asInt(0) > 0
                         && fleet.at("/operation/running").toString().contains("w-3"));
-                assertThat(ui.skep.type("status").out())
+                assertThat(ui.skep.run("status").out())
                         .contains("Running now: apply, by ")
                         .doesNotContain("unfinished", "Error: ", "No drift");
-                assertThat(ui.skep.type("status", "-json").out()).contains("\"operation\":{\"name\":\"apply\"");
+                assertThat(ui.skep.run("status", "-json").out()).contains("\"operation\":{\"name\":\"apply\"");
                 ui.run("doctor", "-no-ports");
             } finally {
                 proceed.countDown();

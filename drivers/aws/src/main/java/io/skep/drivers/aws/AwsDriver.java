@@ -52,7 +52,7 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 20;
     }
 
@@ -77,12 +77,12 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return hosts().describeLeftovers(site, tag);
     }
 
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         return hosts().listTagged(site);
     }
 

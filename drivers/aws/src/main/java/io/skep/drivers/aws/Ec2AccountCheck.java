@@ -40,7 +40,7 @@ final class Ec2AccountCheck {
         if (settings.region().isEmpty()) {
             warnings.add("The AWS account was not checked, because region is not known yet.");
         } else {
-            Ec2Region region = clients.forRegion(settings.region(), settings.endpoint(), site::say);
+            Ec2Region region = clients.forRegion(settings.region(), settings.endpoint(), site::progress);
             ifAllowed("region", this::checkRegion);
             ifAllowed("zones and subnet", () -> checkSubnets(region));
             ifAllowed(
@@ -75,7 +75,7 @@ final class Ec2AccountCheck {
         if (settings.endpoint().isPresent() || Region.regions().contains(Region.of(settings.region()))) {
             return;
         }
-        List<String> regions = clients.listRegions(site::say);
+        List<String> regions = clients.listRegions(site::progress);
         if (!regions.contains(settings.region())) {
             throw new UserError("region: the AWS account has no region \"" + settings.region() + "\"."
                     + choices(settings.region(), regions));

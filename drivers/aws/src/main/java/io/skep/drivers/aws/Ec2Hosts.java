@@ -79,13 +79,13 @@ final class Ec2Hosts {
 
     List<Tagged> listTagged(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (String region : clients.listRegions(site::say)) {
+        for (String region : clients.listRegions(site::progress)) {
             try {
                 hosts.addAll(listTaggedInRegion(site, region));
             } catch (RemoteException e) {
                 // Some organizations deny access to all but a few regions. That must not hide the hosts in the allowed
                 // ones.
-                site.say(String.valueOf(e.getMessage()));
+                site.progress(String.valueOf(e.getMessage()));
             }
         }
         return hosts;
@@ -93,10 +93,14 @@ final class Ec2Hosts {
 
     private List<Tagged> listTaggedInRegion(Site site, String region) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
-        for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty(), site::say))
+        for (Instance instance : new Ec2Instances(clients.forRegion(region, Optional.empty(), site::progress))
                 .findByTopology(site.owner().topology())) {
             Site regionSite = new Site(
-                    site.owner(), site.folder(), site.ownFolder(), observedSettings(region, instance), site.lines());
+                    site.owner(),
+                    site.directory(),
+                    site.dataDirectory(),
+                    observedSettings(region, instance),
+                    site.progressListener());
             Ec2Instances.tagsOf(instance)
                     .hostTag()
                     .ifPresent(tag -> hosts.add(new Tagged(tag, toFound(regionSite, instance))));
@@ -233,7 +237,7 @@ final class Ec2Hosts {
         if (settings.region().isEmpty()) {
             throw new IllegalArgumentException("the settings of an aws host have no region");
         }
-        return clients.forRegion(settings.region(), settings.endpoint(), site::say);
+        return clients.forRegion(settings.region(), settings.endpoint(), site::progress);
     }
 
     private ReentrantReadWriteLock lockFor(Ec2Region region, HostTag tag) {

@@ -113,7 +113,7 @@ record InstanceControl(Ec2Region region, String hostName) {
                         .findById(id)
                         .filter(instance -> instance.state().name() != InstanceStateName.TERMINATED)
                         .isEmpty())) {
-            throw RemoteException.stillOpen("Instance " + id + " of host " + hostName
+            throw RemoteException.outcomeUnknown("Instance " + id + " of host " + hostName
                     + " is still shutting-down. Run the command again to continue waiting");
         }
     }
@@ -126,7 +126,7 @@ record InstanceControl(Ec2Region region, String hostName) {
                 return instance;
             }
             if (!backoff.awaitNext()) {
-                throw RemoteException.stillOpen("Instance " + id + " of host " + hostName + " is still "
+                throw RemoteException.outcomeUnknown("Instance " + id + " of host " + hostName + " is still "
                         + instance.state().nameAsString() + ". Run the command again to continue waiting");
             }
         }

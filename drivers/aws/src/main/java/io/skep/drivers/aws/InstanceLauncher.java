@@ -98,7 +98,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     }
 
     private RunInstancesRequest buildRequest(Image image, Ec2Placement placement, List<String> groups) {
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         RunInstancesRequest.Builder request = RunInstancesRequest.builder()
                 .minCount(1)
                 .maxCount(1)

@@ -154,10 +154,10 @@ class AwsFaultsTest {
     void a_forbidden_region_does_not_hide_hosts_in_other_regions() throws Exception {
         Found host = account.driver().create(site(), tag("alpha"));
         List<String> warnings = new ArrayList<>();
-        Site listing = new Site(site().owner(), directory, site().ownFolder(), Entries.NONE, warnings::add);
+        Site listing = new Site(site().owner(), directory, site().dataDirectory(), Entries.NONE, warnings::add);
         ec2.failNext("DescribeInstances", "UnauthorizedOperation");
 
-        assertThat(account.driver().ours(listing)).extracting(Tagged::host).containsExactly(host);
+        assertThat(account.driver().listHosts(listing)).extracting(Tagged::host).containsExactly(host);
         assertThat(warnings).singleElement().asString().contains("do not allow ec2:DescribeInstances in ");
         account.driver().destroy(site(), tag("alpha"));
     }
@@ -185,7 +185,7 @@ class AwsFaultsTest {
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining(hint);
-        assertThat(account.driver().remains(site(), tag("alpha")))
+        assertThat(account.driver().leftovers(site(), tag("alpha")))
                 .hasValueSatisfying(leftover -> assertThat(leftover).startsWith("its security group skep-" + topology));
         account.driver().destroy(site(), tag("alpha"));
         assertThat(account.countResources(topology)).isZero();

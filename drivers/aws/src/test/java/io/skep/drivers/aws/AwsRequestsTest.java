@@ -192,7 +192,7 @@ class AwsRequestsTest {
         Found host = create(Map.of());
         Site withoutSettings = new Sites(directory, topology, "lineage-1").site(Map.of());
 
-        assertThat(account.driver().ours(withoutSettings)).singleElement().satisfies((Tagged tagged) -> {
+        assertThat(account.driver().listHosts(withoutSettings)).singleElement().satisfies((Tagged tagged) -> {
             assertThat(tagged.tag()).isEqualTo(tag());
             assertThat(tagged.host()).isEqualTo(host);
         });

@@ -44,7 +44,7 @@ class LeastPrivilegePolicyTest {
 
         Found host = driver.create(initial, tag);
         assertThat(driver.find(initial, tag)).contains(host);
-        assertThat(driver.ours(initial)).hasSize(1);
+        assertThat(driver.listHosts(initial)).hasSize(1);
         ((PowerControl) driver).setPower(initial, tag, PowerControl.Power.OFF);
         driver.create(changed, tag);
         driver.destroy(changed, tag);

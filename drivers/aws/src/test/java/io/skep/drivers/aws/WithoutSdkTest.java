@@ -52,7 +52,7 @@ class WithoutSdkTest {
             assertThat(driver.name()).isEqualTo("aws");
             assertThat(driver.settings().attribute("region")).isPresent();
             assertThat(driver.problems(settings)).hasSize(1);
-            assertThat(driver.bound()).isPresent();
+            assertThat(driver.moveRestriction()).isPresent();
             assertThat(driver.adopts()).isFalse();
             Sites sites = new Sites(directory, "shop", "lineage-1");
             assertThatThrownBy(() -> driver.find(sites.site(settings.entries()), sites.tag("alpha")))

@@ -123,9 +123,10 @@ record ComputeRequests(
         Instant deadline = clock.now().plus(OPERATION_TIMEOUT);
         while (operation.getStatus() != Operation.Status.DONE) {
             if (clock.now().isAfter(deadline)) {
-                throw RemoteException.stillOpen(description + " has not finished after " + OPERATION_TIMEOUT.toMinutes()
-                        + " minutes. To follow it, run `gcloud compute operations list --project " + project
-                        + " --filter name=" + operation.getName() + "`.");
+                throw RemoteException.outcomeUnknown(
+                        description + " has not finished after " + OPERATION_TIMEOUT.toMinutes()
+                                + " minutes. To follow it, run `gcloud compute operations list --project " + project
+                                + " --filter name=" + operation.getName() + "`.");
             }
             Operation pending = operation;
             pause(POLL_INTERVAL, description);
@@ -158,6 +159,6 @@ record ComputeRequests(
 
     private static RemoteException interrupted(String description, InterruptedException cause) {
         Thread.currentThread().interrupt();
-        return RemoteException.stillOpen(description + " was interrupted before skep learned the result", cause);
+        return RemoteException.outcomeUnknown(description + " was interrupted before skep learned the result", cause);
     }
 }

@@ -65,7 +65,7 @@ final class GoogleAccountCheck {
         try {
             api.listInstances(GoogleLabels.filter(topology));
         } catch (RemoteException e) {
-            if (e.open()) {
+            if (e.isOutcomeUnknown()) {
                 throw e;
             }
             throw new UserError("project: cannot create hosts in \"" + api.project() + "\". " + e.getMessage(), e);
@@ -188,7 +188,7 @@ final class GoogleAccountCheck {
         try {
             return Optional.of(lookup.read());
         } catch (RemoteException e) {
-            if (e.open()) {
+            if (e.isOutcomeUnknown()) {
                 throw e;
             }
             warnings.add("skep cannot check " + subject + ". " + e.getMessage());

@@ -57,7 +57,7 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 20;
     }
 
@@ -102,7 +102,7 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     @Override
-    public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
+    public Optional<String> leftovers(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return hosts().describeLeftovers(site);
     }
 
@@ -111,7 +111,7 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
      * use Google Cloud and the driver is unavailable.
      */
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         return hosts().listHosts(site);
     }
 

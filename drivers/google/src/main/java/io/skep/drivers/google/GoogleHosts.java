@@ -93,7 +93,7 @@ final class GoogleHosts {
 
     private ComputeApi openForListing(String project, Site site) throws RemoteException {
         try {
-            return apiFactory.forProject(project, Optional.empty(), site::say);
+            return apiFactory.forProject(project, Optional.empty(), site::progress);
         } catch (InvalidCredentialsException e) {
             throw new DriverUnavailableException(String.valueOf(e.getMessage()));
         }
@@ -194,6 +194,6 @@ final class GoogleHosts {
     private TopologyInstances topologyInstances(Site site) throws RemoteException {
         GoogleSettings settings = GoogleSettings.of(site.settings());
         String project = settings.project().orElseGet(() -> new DefaultProject(environment).require());
-        return new TopologyInstances(apiFactory.forProject(project, settings.endpoint(), site::say), site.owner());
+        return new TopologyInstances(apiFactory.forProject(project, settings.endpoint(), site::progress), site.owner());
     }
 }

@@ -107,12 +107,12 @@ final class InstanceLifecycle {
     /** Creates the instance unless its name is in use. Names are unique in a zone, so this never makes a duplicate. */
     private NamedInstance insertInstance(String zone) throws RemoteException, InterruptedException {
         ComputeApi api = instances.api();
-        site.say("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
+        site.progress("Creating instance " + GoogleNames.instanceName(tag) + " in " + zone);
         Optional<String> address = settings.externalAddress();
         if (address.isPresent()) {
             address = Optional.of(api.catalog().resolveAddress(zone, address.get()));
         }
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         InstanceMetadata metadata = permanentMetadata(hostKey.publicLine())
                 .withStartupScript(StartupScript.render(settings.user(), hostKey, settings.userData()));
         api.insertInstance(
@@ -129,7 +129,7 @@ final class InstanceLifecycle {
         if (!metadata.hasStartupScript()) {
             return;
         }
-        site.say("Waiting for the first boot of " + instance.getName());
+        site.progress("Waiting for the first boot of " + instance.getName());
         String expectedHostKey = metadata.get(InstanceMetadata.HOST_KEY);
         Instant deadline = clock.now().plus(TimeLimits.scale(TIMEOUT));
         Map<String, String> attributes = instances.api().getGuestAttributes(instance);
@@ -148,7 +148,7 @@ final class InstanceLifecycle {
         }
         String exitCode = attributes.getOrDefault(StartupScript.USER_DATA_ATTRIBUTE, "0");
         if (!exitCode.equals("0")) {
-            site.say("Warning: user_data failed with exit code " + exitCode
+            site.progress("Warning: user_data failed with exit code " + exitCode
                     + ". Its output is in /var/lib/skep-user-data/output on the host.");
         }
     }

@@ -46,7 +46,7 @@ record NamedInstance(ComputeApi api, String zone, String name, Pace clock) {
                 && status(instance.get()) != Status.RUNNING
                 && status(instance.get()) != Status.STOPPED) {
             if (!backoff.awaitNext()) {
-                throw RemoteException.stillOpen("Instance " + name + " is still "
+                throw RemoteException.outcomeUnknown("Instance " + name + " is still "
                         + instance.get().getStatus() + " after " + TIMEOUT.toMinutes() + " minutes");
             }
             instance = api.findInstance(zone, name);

@@ -211,7 +211,7 @@ class GoogleHostsTest {
             return tag;
         });
         assertThat(compute.objects()).isZero();
-        assertThat(sites.ownFolder()).isEmptyDirectory();
+        assertThat(sites.dataDirectory()).isEmptyDirectory();
     }
 
     private interface HostAction {
@@ -236,7 +236,7 @@ class GoogleHostsTest {
         Map<String, Value> settings = settingsWith(Map.of("disk", Values.number(20L << 30), "spot", Values.bool(true)));
         Found host = create("alpha", settings);
 
-        assertThat(driver.ours(sites.site(Map.of()))).singleElement().satisfies(tagged -> {
+        assertThat(driver.listHosts(sites.site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites.tag("alpha"));
             assertThat(tagged.host()).isEqualTo(host);
             assertThat(tagged.host().settings().entries()).isEqualTo(settings);
@@ -397,7 +397,7 @@ class GoogleHostsTest {
         String script = "#!/bin/sh\necho 'ü €'\n";
         create("alpha", settingsWith(Map.of("metadata", Values.textEntries(Map.of("note", "ü €")))));
         assertThat(instance("alpha").toString()).contains("ü €");
-        assertThat(StartupScript.render("skep", SshKey.make("alpha"), script))
+        assertThat(StartupScript.render("skep", SshKey.generate("alpha"), script))
                 .contains(Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -75,7 +75,7 @@ class GoogleLazyLoadingTest {
         assertThat(driver.settings().attribute("zone")).isPresent();
         assertThat(driver.problems(settings)).hasSize(1);
         assertThat(driver.completed(settings, Beside.NOTHING)).isEqualTo(settings);
-        assertThat(driver.bound()).isPresent();
+        assertThat(driver.moveRestriction()).isPresent();
         assertThat(driver.adopts()).isFalse();
         assertThat(loader.requestedClasses).isEmpty();
 

@@ -61,7 +61,7 @@ class RealStartTest {
     void the_host_presents_the_generated_key_before_it_reports_completion() throws Exception {
         Found host = lab.create(sites().site(Map.of()), sites().tag("alpha"));
         List<String> shell = List.of("docker", "exec", "--interactive", host.id(), "sh");
-        SshKey key = SshKey.make("alpha");
+        SshKey key = SshKey.generate("alpha");
 
         run(shell, FAKE_GUEST_AGENT);
         run(shell, StartupScript.render("skep", key, USER_DATA));

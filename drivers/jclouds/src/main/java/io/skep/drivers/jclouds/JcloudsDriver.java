@@ -72,7 +72,7 @@ public final class JcloudsDriver implements Driver {
     }
 
     @Override
-    public int atOnce() {
+    public int maxConcurrentCreates() {
         return 5;
     }
 
@@ -93,22 +93,22 @@ public final class JcloudsDriver implements Driver {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return JcloudsPacing.reportingTo(site::say, () -> hosts(site).find(site, tag));
+        return JcloudsPacing.reportingTo(site::progress, () -> hosts(site).find(site, tag));
     }
 
     /** Queries every cloud for which the environment has credentials. */
     @Override
-    public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
+    public List<Tagged> listHosts(Site site) throws RemoteException, InterruptedException {
         List<Tagged> hosts = new ArrayList<>();
         for (JcloudsProvider provider : JcloudsProvider.values()) {
             if (provider.hasCredentials(environment)) {
                 try {
                     hosts.addAll(JcloudsPacing.reportingTo(
-                            site::say,
+                            site::progress,
                             () -> hosts(new CloudKey(provider, Optional.empty()))
                                     .listHosts(site)));
                 } catch (RemoteException e) {
-                    site.say(String.valueOf(e.getMessage()));
+                    site.progress(String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -123,19 +123,19 @@ public final class JcloudsDriver implements Driver {
         }
         JcloudsProvider provider = settings.provider();
         provider.checkAvailable(environment, settings.endpoint());
-        List<String> warnings =
-                JcloudsPacing.reportingTo(site::say, () -> hosts(site).nodes().check(settings));
+        List<String> warnings = JcloudsPacing.reportingTo(
+                site::progress, () -> hosts(site).nodes().check(settings));
         return Optional.of(new CloudAccount(provider.describeAccount(environment, settings.endpoint()), warnings));
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return JcloudsPacing.reportingTo(site::say, () -> hosts(site).create(site, tag));
+        return JcloudsPacing.reportingTo(site::progress, () -> hosts(site).create(site, tag));
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        JcloudsPacing.reportingTo(site::say, () -> {
+        JcloudsPacing.reportingTo(site::progress, () -> {
             hosts(site).destroy(site, tag);
             return tag;
         });

@@ -111,7 +111,7 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
 
     private CloudNode createMachine(Site site, HostTag tag) throws RemoteException, InterruptedException {
         JcloudsSettings settings = JcloudsSettings.of(site.settings());
-        SshKey hostKey = SshKey.make(tag.name());
+        SshKey hostKey = SshKey.generate(tag.name());
         TreeMap<String, String> metadata = new TreeMap<>(settings.metadata());
         metadata.putAll(JcloudsSettings.STORED.toMetadata(site.settings()));
         metadata.putAll(HostLabels.of(tag));
@@ -123,7 +123,7 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
             nodes.create(HostLabels.machineName(tag), metadata, settings.userData(cloudInit), settings);
         } catch (RemoteException e) {
             // The machine may have been created even though the response was lost.
-            if (!e.open()) {
+            if (!e.isOutcomeUnknown()) {
                 throw e;
             }
             failure = e;
@@ -160,7 +160,7 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
                 return machines;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.stillOpen("The machine of host " + tag.name()
+        throw RemoteException.outcomeUnknown("The machine of host " + tag.name()
                 + " is not running yet. Run `skep apply` again to continue waiting.");
     }
 

@@ -148,7 +148,7 @@ record JcloudsSettings(
                 }
             });
             if (settings.userData().isPresent()) {
-                SshKey sample = SshKey.make("host");
+                SshKey sample = SshKey.generate("host");
                 int size = settings.userData(new CloudInit("host", settings.user(), sample, sample.publicLine()))
                         .getBytes(StandardCharsets.UTF_8)
                         .length;

@@ -151,9 +151,9 @@ class JcloudsDriverTest extends DriverContract {
                         provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new UnreachableNodeService());
         Site site = sites().site(settings());
         List<String> warnings = new ArrayList<>();
-        Site listingSite = new Site(site.owner(), site.folder(), site.ownFolder(), Entries.NONE, warnings::add);
+        Site listingSite = new Site(site.owner(), site.directory(), site.dataDirectory(), Entries.NONE, warnings::add);
 
-        assertThat(driver.ours(listingSite)).singleElement().satisfies(tagged -> {
+        assertThat(driver.listHosts(listingSite)).singleElement().satisfies(tagged -> {
             assertThat(tagged.host().id()).isEqualTo(host.id());
         });
         assertThat(warnings).containsExactly("CloudStack did not respond");

@@ -55,7 +55,7 @@ class NothingLoadedTest {
         assertThat(driver.getClass()).isNotEqualTo(JcloudsDriver.class);
         assertThat(driver.settings().attribute("provider")).isPresent();
         assertThat(driver.problems(Entries.NONE)).isEmpty();
-        assertThat(driver.bound()).isPresent();
+        assertThat(driver.moveRestriction()).isPresent();
         assertThat(driver.adopts()).isFalse();
     }
 }

@@ -78,7 +78,7 @@ final class JournalEntries {
             return Optional.of(new Intent(ResourceStatus.REMOVING, false, spec, new TreeSet<>()));
         }
         boolean resumed = change(step) instanceof Change.Create create && create.resumed();
-        boolean fromScratch = step.status() == ResourceStatus.MAKING && !resumed;
+        boolean fromScratch = step.status() == ResourceStatus.CREATING && !resumed;
         return Optional.of(new Intent(
                 step.status(), fromScratch, deferredValues.resolveKnown(desired.spec()), desired.dependencies()));
     }
@@ -97,7 +97,7 @@ final class JournalEntries {
     List<JournalEntry> refreshEntries(State state, Map<Address, Observed> observed, StoredJson json) {
         List<JournalEntry> entries = new ArrayList<>();
         for (ResourceState stored : state.resources().values()) {
-            if (stored.status() == ResourceStatus.MAKING
+            if (stored.status() == ResourceStatus.CREATING
                     && observed.get(stored.address()) instanceof Observed.Present) {
                 unrecordedOutputs(stored).ifPresent(entries::add);
             }

@@ -198,7 +198,7 @@ public final class RecoverOperation {
 
     private static ResourceState partiallyCreated(
             Address address, Entries spec, Entries outputs, SortedSet<Address> dependencies) {
-        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.MAKING, 0);
+        return new ResourceState(address, spec, outputs, dependencies, ResourceStatus.CREATING, 0);
     }
 
     /** Returns the spec without the attributes that stay unknown until other resources are refreshed. */

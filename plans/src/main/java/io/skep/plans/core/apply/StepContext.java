@@ -81,7 +81,7 @@ record StepContext(RefreshView view, Redactor revealed, String plannedStepId, St
 
     @Override
     public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
-        return view.context().hosts().look(host, view.connectionOutputs(host, deferredValues()));
+        return view.context().hosts().connectReadOnly(host, view.connectionOutputs(host, deferredValues()));
     }
 
     private void register(Value secret) {

@@ -115,7 +115,7 @@ final class StepRunner {
         } catch (JournalWriter.WriteException journalFailure) {
             return new StepOutcome.JournalFailed(planned, causeOf(journalFailure));
         } catch (RemoteException e) {
-            return e.open()
+            return e.isOutcomeUnknown()
                     ? failWithoutJournaling(planned, start, e)
                     : recordFailure(planned, FailureMessage.of(e), start, e);
         } catch (UserError e) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -25,7 +26,8 @@ public record PlanOptions(
     /** The planning mode. */
     public enum Mode {
         /** Reconciles the infrastructure with the topology. */
-        USUAL,
+        @JsonProperty("USUAL")
+        NORMAL,
         /** Destroys all resources. */
         DESTROY,
         /** Only updates the state to match what was observed. */
@@ -35,7 +37,7 @@ public record PlanOptions(
     }
 
     /** The options of a normal plan of all resources. */
-    public static final PlanOptions DEFAULT = of(Mode.USUAL);
+    public static final PlanOptions DEFAULT = of(Mode.NORMAL);
 
     /** The options of a plan that destroys all resources. */
     public static final PlanOptions DESTROY = of(Mode.DESTROY);
@@ -48,7 +50,7 @@ public record PlanOptions(
 
     /** Creates the options of a plan that is limited to the given targets. */
     public PlanOptions(List<String> targets, boolean destroy, boolean forgetUnreachable) {
-        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.USUAL, forgetUnreachable, true);
+        this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.NORMAL, forgetUnreachable, true);
     }
 
     /** Returns the options of a plan of all resources in the given mode. */

@@ -46,7 +46,7 @@ public record ResourceState(
 
     /** Returns a copy with the given outputs merged in. A null value removes an output. */
     public ResourceState mergeOutputs(Entries newOutputs) {
-        return new ResourceState(address, spec, outputs.learned(newOutputs), dependencies, status, pendingSerial);
+        return new ResourceState(address, spec, outputs.updatedWith(newOutputs), dependencies, status, pendingSerial);
     }
 
     /**

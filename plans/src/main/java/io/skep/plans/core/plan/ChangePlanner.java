@@ -239,9 +239,9 @@ final class ChangePlanner {
             return new Change.Create(address, spec, true);
         }
         ResourceStatus defaultStatus =
-                inputs.importId(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.MAKING;
+                inputs.importId(address).isPresent() ? ResourceStatus.SETTLED : ResourceStatus.CREATING;
         return switch (inputs.stored(address).map(ResourceState::status).orElse(defaultStatus)) {
-            case MAKING, REMOVING -> new Change.Create(address, spec, true);
+            case CREATING, REMOVING -> new Change.Create(address, spec, true);
             case CHANGING -> new Change.Update(address, values, spec, differences);
             case SETTLED ->
                 differences.isEmpty()
@@ -298,10 +298,10 @@ final class ChangePlanner {
         boolean dependencyReported =
                 resource.dependencies().stream().anyMatch(dependency -> diagnostics.containsKey(dependency));
         ResourceStatus status =
-                inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.MAKING);
+                inputs.stored(address).map(ResourceState::status).orElse(ResourceStatus.CREATING);
         // An unreachable resource that was never fully created is not an error, because its host may still be booting.
         // Its steps wait for the host and fail if it never responds.
-        if (!dependencyChanges && status != ResourceStatus.MAKING) {
+        if (!dependencyChanges && status != ResourceStatus.CREATING) {
             if (!dependencyReported) {
                 diagnostics.put(address, unreachableError(address, unreachable, resource));
             } else {
@@ -313,7 +313,7 @@ final class ChangePlanner {
             return new Change.NoOp(address);
         }
         boolean dependencyRecreated = isAffectedByRecreation(resource);
-        if (status != ResourceStatus.MAKING
+        if (status != ResourceStatus.CREATING
                 && !recreatedDependencies(resource, Coupling.SURVIVES).isEmpty()) {
             diagnostics.put(address, unreachableError(address, unreachable, resource));
             return new Change.NoOp(address);

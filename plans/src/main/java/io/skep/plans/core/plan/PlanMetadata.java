@@ -33,7 +33,7 @@ public record PlanMetadata(
 
     /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE = new PlanMetadata(
-            PlanOptions.Mode.USUAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of(), Entries.NONE);
+            PlanOptions.Mode.NORMAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of(), Entries.NONE);
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);

@@ -59,7 +59,7 @@ public final class PlanOperation {
 
     private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
         boolean usesTopology =
-                options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
+                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
         State moved = MovedResources.of(topology, state, context.types()).state();
         TreeMap<Address, String> imports = new TreeMap<>();
         if (usesTopology) {

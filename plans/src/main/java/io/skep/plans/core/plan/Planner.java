@@ -70,7 +70,7 @@ public final class Planner {
         MovedResources moves = MovedResources.of(topology, state, types);
         moves.diagnostics().forEach(diagnostics::add);
         SortedMap<Address, Resource> desired =
-                options.mode() == PlanOptions.Mode.USUAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
+                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
                         ? topology.resources()
                         : new TreeMap<>();
         PlanInputs initialInputs = new PlanInputs(
@@ -209,7 +209,7 @@ public final class Planner {
 
     private List<Diagnostic> validate(Topology topology, PlanOptions options) {
         List<Diagnostic> diagnostics = new ArrayList<>();
-        if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.USUAL) {
+        if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.NORMAL) {
             diagnostics.add(Diagnostic.error(
                     "Incompatible -replace option",
                     "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));

@@ -84,9 +84,9 @@ final class StepGraphBuilder {
             case Change.Create create -> {
                 if (create.resumed() && inputs.observed(address) instanceof Observed.Present(Entries values, var _)) {
                     addPreparationSteps(
-                            new Change.Update(address, values, create.after(), List.of()), ResourceStatus.MAKING);
+                            new Change.Update(address, values, create.after(), List.of()), ResourceStatus.CREATING);
                 }
-                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
             }
             case Change.Update update -> {
                 addPreparationSteps(update, ResourceStatus.CHANGING);
@@ -119,7 +119,7 @@ final class StepGraphBuilder {
             when replace.createBeforeDestroy() -> {
                 Address deposed = inputs.nextDeposedAddress(address);
                 Change.Create create = new Change.Create(address, replace.after(), false);
-                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
                 destroySteps.put(
                         address, addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
             }
@@ -129,7 +129,7 @@ final class StepGraphBuilder {
                         address,
                         addChain(address, type(address).deleteSteps(delete, context), ResourceStatus.REMOVING));
                 Change.Create create = new Change.Create(address, replace.after(), false);
-                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.MAKING));
+                createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
             }
         }
     }

@@ -101,7 +101,7 @@ public record RefreshView(
         if (observed(host).isStopped()) {
             throw new RemoteException(host.label() + " is stopped or has lost its address", true);
         }
-        return context.hosts().look(host, connectionOutputs(host, deferredValues()));
+        return context.hosts().connectReadOnly(host, connectionOutputs(host, deferredValues()));
     }
 
     @Override
@@ -109,7 +109,7 @@ public record RefreshView(
             throws RemoteException, InterruptedException {
         JumpResolver resolver =
                 new JumpResolver(address -> address.equals(host) ? outputs : resourceOutputs.get(address));
-        return context.hosts().look(host, connectionOutputs(host, resolver, deferredValues()));
+        return context.hosts().connectReadOnly(host, connectionOutputs(host, resolver, deferredValues()));
     }
 
     /** Returns a host's outputs as a connection needs them: with its jump hosts, its secrets and absolute paths. */

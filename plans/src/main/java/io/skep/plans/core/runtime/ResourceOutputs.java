@@ -70,7 +70,7 @@ public final class ResourceOutputs {
 
     /** Merges new outputs into those of a resource. A null value removes an output. */
     public synchronized void merge(Address address, Entries newOutputs) {
-        Entries merged = get(address).learned(newOutputs);
+        Entries merged = get(address).updatedWith(newOutputs);
         outputs.put(address, merged);
         queryResults.forEach((query, addresses) -> {
             if (query.matches(address, merged)) {

@@ -60,7 +60,7 @@ public final class RunProgress {
             Action action = resources.containsKey(address)
                     ? Action.REPLACE
                     : switch (begun.intent().get().status()) {
-                        case MAKING -> Action.CREATE;
+                        case CREATING -> Action.CREATE;
                         case REMOVING -> Action.DELETE;
                         default -> Action.UPDATE;
                     };

@@ -163,7 +163,7 @@ public sealed interface Value {
         /**
          * Returns a copy with the given updates applied, and without any key whose resulting value is {@link Nothing}.
          */
-        public Entries learned(Entries updates) {
+        public Entries updatedWith(Entries updates) {
             Entries merged = overlaidWith(updates);
             if (!merged.entries.containsValue(NOTHING)) {
                 return merged;
@@ -171,6 +171,11 @@ public sealed interface Value {
             TreeMap<String, Value> copy = new TreeMap<>(merged.entries);
             copy.values().removeIf(Nothing.class::isInstance);
             return new Entries(copy);
+        }
+
+        /** The former name of {@link #updatedWith}. */
+        public Entries learned(Entries updates) {
+            return updatedWith(updates);
         }
 
         /** Returns these entries merged with the given ones, whose values take precedence. */

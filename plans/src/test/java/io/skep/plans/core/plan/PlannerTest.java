@@ -73,7 +73,7 @@ class PlannerTest {
 
     @Test
     void resumes_an_interrupted_create_and_repeats_an_interrupted_update() {
-        addToState(HOST, ResourceStatus.MAKING);
+        addToState(HOST, ResourceStatus.CREATING);
         addToState(NET, ResourceStatus.CHANGING, HOST);
         observed.put(HOST, present(RED));
         observed.put(NET, present(RED));
@@ -102,7 +102,7 @@ class PlannerTest {
 
     @Test
     void creates_an_unreachable_resource_together_with_its_host() {
-        addToState(HOST, ResourceStatus.MAKING);
+        addToState(HOST, ResourceStatus.CREATING);
         observed.put(HOST, present(RED));
         observed.put(NET, UNREACHABLE);
 
@@ -118,7 +118,7 @@ class PlannerTest {
                         Change.Create.class,
                         create -> assertThat(create.resumed()).isFalse());
 
-        addToState(HOST, ResourceStatus.MAKING);
+        addToState(HOST, ResourceStatus.CREATING);
         assertThat(plan(new FakeTopologyBuilder().resource("host.h")).changes())
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -231,7 +231,10 @@ class PlannerTest {
         assertThat(plan.steps())
                 .extracting(PlannedStep::status)
                 .containsExactly(
-                        ResourceStatus.REMOVING, ResourceStatus.REMOVING, ResourceStatus.MAKING, ResourceStatus.MAKING);
+                        ResourceStatus.REMOVING,
+                        ResourceStatus.REMOVING,
+                        ResourceStatus.CREATING,
+                        ResourceStatus.CREATING);
     }
 
     private static final class NetFirst implements OrderRule {

@@ -43,8 +43,8 @@ class HostAccessTest {
         FakeFleet fleet = new FakeFleet();
         OperationContext context = context(directory, new Hosts() {
             @Override
-            public Looking look(Address host, Entries hostOutputs) {
-                return fleet.look(host, hostOutputs);
+            public Looking connectReadOnly(Address host, Entries hostOutputs) {
+                return fleet.connectReadOnly(host, hostOutputs);
             }
 
             @Override

@@ -62,7 +62,7 @@ class BackendStateStoreTest {
     }
 
     private static Intent intent(String size) {
-        return new Intent(ResourceStatus.MAKING, true, spec(size), new TreeSet<>());
+        return new Intent(ResourceStatus.CREATING, true, spec(size), new TreeSet<>());
     }
 
     private State createState() {
@@ -89,7 +89,7 @@ class BackendStateStoreTest {
         assertThat(loadState().serial()).isEqualTo(1);
         assertThat(loadState().resources().keySet()).containsExactly(Address.of("host", "b"));
         assertThat(loadState().resource(Address.of("host", "b")).orElseThrow().status())
-                .isEqualTo(ResourceStatus.MAKING);
+                .isEqualTo(ResourceStatus.CREATING);
     }
 
     @Test

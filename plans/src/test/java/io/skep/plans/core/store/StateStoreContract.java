@@ -49,7 +49,7 @@ public abstract class StateStoreContract {
             "host.a/1-make",
             HOST,
             "Make a",
-            Optional.of(new Intent(ResourceStatus.MAKING, true, SPEC, new TreeSet<>())));
+            Optional.of(new Intent(ResourceStatus.CREATING, true, SPEC, new TreeSet<>())));
     private static final JournalEntry SETTLED =
             new JournalEntry.Settled(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>()));
 

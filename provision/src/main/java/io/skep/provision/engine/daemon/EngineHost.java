@@ -128,10 +128,10 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         try {
             return connection.run(restart);
         } catch (RemoteException e) {
-            if (e.retryable() || !e.open()) {
+            if (e.retryable() || !e.isOutcomeUnknown()) {
                 throw e;
             }
-            throw RemoteException.stillOpen(
+            throw RemoteException.outcomeUnknown(
                             name + ": Docker Engine did not start " + TimeLimits.within(restart.timeout())
                                     + ". It may still be starting",
                             e)

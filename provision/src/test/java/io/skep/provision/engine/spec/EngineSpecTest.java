@@ -95,7 +95,7 @@ class EngineSpecTest {
                         "rootless",
                         "profile");
         assertThat(EngineBlock.HOST_BLOCK_SCHEMA.attributes())
-                .allMatch(attribute -> attribute.otherwise() instanceof Value.Nothing && !attribute.required());
+                .allMatch(attribute -> attribute.defaultValue() instanceof Value.Nothing && !attribute.required());
         assertThat(EngineBlock.HOST_BLOCK_SCHEMA.blocks())
                 .extracting(Nested::name)
                 .containsExactly("repository", "archive", "bundle", "script", "proxy", "tls");

@@ -41,7 +41,7 @@ record FieldTable(List<MappedField> rows) {
             Entries block = blockAt(spec, field.block());
             String name = field.attribute().name();
             boolean isSet = !(block.get(name) instanceof Value.Nothing);
-            boolean isDefault = block.get(name).equals(field.attribute().otherwise());
+            boolean isDefault = block.get(name).equals(field.attribute().defaultValue());
             if (isSet && !(isDefault && document.at(field.parentPointer()).isMissingNode())) {
                 field.codec().write(block, name, getOrCreateObject(document, field.parentPointer()), field.key());
             }

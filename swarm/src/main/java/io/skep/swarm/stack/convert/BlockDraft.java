@@ -111,11 +111,11 @@ final class BlockDraft {
                         .diagnostics()
                         .error(
                                 "Missing key",
-                                "\"" + path + "\" is missing a required setting: " + attribute.meaning(),
+                                "\"" + path + "\" is missing a required setting: " + attribute.description(),
                                 location);
             }
-            if (!(attribute.otherwise() instanceof Value.Nothing)) {
-                result.putIfAbsent(attribute.name(), attribute.otherwise());
+            if (!(attribute.defaultValue() instanceof Value.Nothing)) {
+                result.putIfAbsent(attribute.name(), attribute.defaultValue());
             }
         }
         for (Nested nested : schema.blocks()) {

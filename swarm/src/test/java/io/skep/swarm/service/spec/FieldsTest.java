@@ -56,7 +56,7 @@ class FieldsTest {
     @MethodSource("fields")
     void an_unset_or_default_field_creates_no_object(MappedField field) {
         ObjectNode service = EngineJson.object();
-        Value defaultValue = field.attribute().otherwise();
+        Value defaultValue = field.attribute().defaultValue();
 
         ServiceSchema.FIELDS.write(
                 service, defaultValue instanceof Value.Nothing ? Entries.NONE : spec(field, defaultValue));

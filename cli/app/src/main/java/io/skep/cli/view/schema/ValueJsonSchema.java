@@ -54,13 +54,13 @@ final class ValueJsonSchema {
         ObjectNode schema = of(attribute.type(), !attribute.required())
                 .put(
                         "description",
-                        field.meaning()
+                        field.description()
                                 + field.since()
                                         .map(version -> " Requires API " + version + ".")
                                         .orElse("")
                                 + (field.replaces() ? " Changing it replaces the resource." : ""));
-        if (!(attribute.otherwise() instanceof Value.Nothing)) {
-            schema.set("default", JsonMapper.shared().valueToTree(PlanJsonValues.known(attribute.otherwise())));
+        if (!(attribute.defaultValue() instanceof Value.Nothing)) {
+            schema.set("default", JsonMapper.shared().valueToTree(PlanJsonValues.known(attribute.defaultValue())));
         }
         return schema;
     }

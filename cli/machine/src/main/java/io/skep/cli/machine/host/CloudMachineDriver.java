@@ -101,9 +101,9 @@ record CloudMachineDriver(MachineStore store, MachineCloud cloud, MachineConfig 
         if (machine.hasLineage()) {
             driver.destroy(site, tag);
         } else if (cloud.isAdopted(machine)) {
-            site.say("The instance stays, because it existed before Docker Machine adopted it.");
+            site.progress("The instance stays, because it existed before Docker Machine adopted it.");
         } else if (cloud.id(machine).isEmpty()) {
-            site.say(
+            site.progress(
                     "Docker Machine recorded no instance. Check the account for an instance or SSH key with this name.");
         } else {
             external().destroyExternal(site, requireId(), cloud.ownKeyPair(machine));

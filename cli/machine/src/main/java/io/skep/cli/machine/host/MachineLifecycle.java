@@ -53,7 +53,7 @@ public final class MachineLifecycle {
             client.run(
                     machine,
                     (site, _) -> driver.checkAccount(site).ifPresent(account -> {
-                        site.say("Using " + account.description());
+                        site.progress("Using " + account.description());
                         account.warnings().forEach(warning -> context.err().println("WARNING: " + warning));
                     }));
             // Fails if the provider is unreachable or the name is taken.

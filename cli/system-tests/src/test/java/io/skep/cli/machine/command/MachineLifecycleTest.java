@@ -149,7 +149,7 @@ class MachineLifecycleTest {
 
     private final class VerifiedConnections implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) throws RemoteException {
+        public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException {
             return connect(host, outputs);
         }
 

@@ -40,7 +40,7 @@ class InstallScriptTest {
     void a_partially_failed_script_counts_as_the_origin_and_runs_again() throws Exception {
         LocalShell shell = new LocalShell(directory);
         InstallScript script = new InstallScript(FROM_FILE, "");
-        Files.writeString(directory.resolve("install-abababababababab.sh"), "[ -e mended ]");
+        Files.writeString(directory.resolve("install-abababababababab.sh"), "[ -e fixed ]");
 
         assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), "")))
                         .exit())
@@ -48,7 +48,7 @@ class InstallScriptTest {
         assertThat(shell.run(inTempDirectory(script.checkOrigin())).exit()).isZero();
         assertThat(shell.run(inTempDirectory(script.checkUpToDate())).exit()).isNotZero();
 
-        Files.createFile(directory.resolve("mended"));
+        Files.createFile(directory.resolve("fixed"));
         assertThat(shell.run(inTempDirectory(script.install(Optional.of("28"), "")))
                         .exit())
                 .isZero();
