@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a plan interprets a driver block, without contacting any cloud. */
 class DriverSettingsTest {
@@ -63,11 +65,29 @@ class DriverSettingsTest {
                 .contains("not a valid port");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            digitalocean | region = "fra1"  public_address = false
+            hetzner      | location = "fsn1"  public_address = false
+            openstack    | image = "debian"
+            """)
+    void plans_a_private_host_behind_a_jump_host_on_the_built_in_clouds(String driver, String settings)
+            throws IOException {
+        Files.writeString(directory.resolve("gate.hcl"), "host \"gate\" { driver \"simulated\" {} }\n");
+        String block = "driver \"" + driver + "\" { " + settings + "\njump { host = host.gate }\nport = PORT }";
+
+        assertThat(plan(block.replace("PORT", "2222"), ""))
+                .contains("will be created", "2222")
+                .doesNotContain("Error");
+        assertThat(plan(block.replace("PORT", "0"), "")).contains("port 0 is not between 1 and 65535");
+    }
+
     private String plan(String driver, String swarm) throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 "host \"a\" {\n" + driver + "\nengine {}\nswarm { role = \"manager\" }\n}\nswarm { " + swarm + " }\n");
-        RunResult result = new SimulatedSkep(directory, new FakePace()).run("plan", "-refresh=false");
+        RunResult result =
+                new SimulatedSkep(directory, new FakePace()).run("plan", "-refresh=false", "-skip-preflight");
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 }
