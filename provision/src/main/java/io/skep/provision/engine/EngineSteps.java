@@ -58,6 +58,8 @@ public final class EngineSteps {
         static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), true, false, "", "");
     }
 
+    static final Difference INTERRUPTED = new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), false);
+
     private EngineSteps() {}
 
     static List<Step> create(Change.Create create, PlanContext context) {
@@ -80,7 +82,7 @@ public final class EngineSteps {
      */
     private static List<Step> updateSteps(Change.Update update, String nodeAddress, String previousVersion) {
         List<Difference> differences = update.differences();
-        Set<EnginePart> parts = differences.isEmpty()
+        Set<EnginePart> parts = differences.stream().allMatch(INTERRUPTED::equals)
                 ? EnumSet.allOf(EnginePart.class)
                 : differences.stream()
                         .map(difference -> partOf(topLevelAttribute(difference)))

@@ -248,6 +248,13 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
         return EngineSteps.removalSteps(delete.address(), delete.before(), context);
     }
 
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)
+                ? Stream.concat(differences.stream(), Stream.of(EngineSteps.INTERRUPTED)).toList()
+                : differences;
+    }
+
     /**
      * Returns the differences that a change to a dependency causes in this engine. A rebuilt image archive must be
      * loaded again, and a new certificate authority requires a new certificate.

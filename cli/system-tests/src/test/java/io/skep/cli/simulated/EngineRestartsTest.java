@@ -1,5 +1,9 @@
 package io.skep.cli.simulated;
 
+import org.junit.jupiter.api.Test;
+import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.daemon.EngineFiles;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.fake.FakePace;
@@ -76,6 +80,48 @@ class EngineRestartsTest {
             assertThat(plan.contains("engine.bravo, which restarts (the node is drained first and checked afterward)"))
                     .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).isEqualTo(restarts);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "labels = { size = \"small\" }       | false",
+                "options = { mtu = 1400 }            | true",
+                "environment = { GODEBUG = \"x\" }   | true"
+            })
+    void finishing_an_interrupted_change_restarts_the_engine_only_if_the_plan_says_so(String setting, boolean restarts) throws IOException {
+        AtomicInteger restartCount = new AtomicInteger();
+        AtomicBoolean interrupting = new AtomicBoolean();
+        Fate interrupter = new Fate() {
+            @Override
+            public void before(String target, String action) throws RemoteException {
+                restartCount.addAndGet(action.matches("(?s).*systemctl (re)?start docker.*") ? 1 : 0);
+                if (interrupting.get() && action.endsWith(EngineFiles.DELETE_BACKUP.toString())) {
+                    throw new RemoteException("the connection broke", false);
+                }
+            }
+
+            @Override
+            public void after(String target, String action) {}
+        };
+        FakePace clock = new FakePace();
+        try (SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, interrupter)) {
+            SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
+            writeTopology(TOPOLOGY);
+            assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+            writeTopology(TOPOLOGY.replace("engine {\n", "engine {\n    " + setting + "\n"));
+            interrupting.set(true);
+            assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
+            interrupting.set(false);
+
+            restartCount.set(0);
+            String output = skep.run("apply", "-auto-approve").out();
+
+            assertThat(output.contains("engine.bravo, which restarts")).as(output).isEqualTo(restarts);
+            assertThat(restartCount.get() > 0).as(output).isEqualTo(restarts);
+            assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
         }
     }
 

@@ -85,6 +85,34 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     /** Deletes the backup, which marks the change as finished. */
     public static final Command DELETE_BACKUP = Command.mutating("rm", "-rf", BACKUP_DIRECTORY);
 
+    /** Precedes the backup's {@code daemon.json} in the output of {@link #COMPARE_BACKUP}. */
+    public static final String ONLY_DAEMON_JSON = "only daemon.json\n";
+
+    /** Prints the backup's {@code daemon.json} if no other file differs from its backup, and otherwise nothing. */
+    public static final Command COMPARE_BACKUP = Command.readOnly("sh", "-c", """
+            for pair in %2$s; do
+              [ "${pair%%%%=*}" = daemon.json ] ||
+                [ "$(cat "${pair#*=}" 2> /dev/null)" = "$(cat "%1$s/${pair%%%%=*}" 2> /dev/null)" ] || exit 0
+            done
+            echo %3$s
+            [ ! -e %1$s/daemon.json ] || cat %1$s/daemon.json
+            """.formatted(BACKUP_DIRECTORY, BACKUP_ENTRIES, ONLY_DAEMON_JSON.strip()));
+
+    /** Returns whether these files are the result of an interrupted change that a reload cannot finish. */
+    public boolean awaitRestart(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
+        if (!status.changePending()) {
+            return false;
+        }
+        CommandResult comparison = host.query(COMPARE_BACKUP);
+        if (!comparison.isSuccess() || !comparison.stdout().startsWith(ONLY_DAEMON_JSON)) {
+            return true;
+        }
+        String backup = comparison.stdout().substring(ONLY_DAEMON_JSON.length());
+        return JsonValues.parseObject(backup.isBlank() ? "{}" : backup)
+                .filter(earlier -> DaemonSettings.isReloadable(DaemonSettings.changedKeys(earlier, daemonJson)))
+                .isEmpty();
+    }
+
     /** Reads the files from a host. */
     public static EngineFiles read(ReadOnlyConnection connection, String hostName)
             throws RemoteException, InterruptedException {

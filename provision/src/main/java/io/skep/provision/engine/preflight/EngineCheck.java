@@ -150,7 +150,7 @@ record EngineCheck(
             }
             return;
         }
-        boolean restarts = installs || hasStep(PatchSystem.class) || !change.isReloadable();
+        boolean restarts = installs || hasStep(PatchSystem.class) || !change.isReloadable() || before.awaitRestart(host.connection(), status);
         if (!restarts && after.equals(before)) {
             return;
         }

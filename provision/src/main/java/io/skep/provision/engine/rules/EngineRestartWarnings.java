@@ -71,6 +71,7 @@ public final class EngineRestartWarnings implements PlanCheck {
     private static String cause(Difference difference) {
         return switch (EngineSteps.topLevelAttribute(difference)) {
             case EngineSpec.RESTART_DUE -> "a version that is installed but not running yet";
+            case EngineSpec.INTERRUPTED_CHANGE -> "an interrupted change of its settings";
             case EngineSpec.PATCH_LEVEL -> "patch_level, if the host has to reboot";
             case "options" -> difference.path();
             default -> EngineSteps.topLevelAttribute(difference);

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.simulated;
 
+import java.util.Objects;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.daemon.ContainerCheck;
@@ -127,12 +128,20 @@ public final class SimulatedEngine {
             backup = Optional.empty();
         } else if (line.equals(EngineFiles.DELETE_BACKUP.line())) {
             backup = Optional.empty();
+        } else if (line.equals(EngineFiles.COMPARE_BACKUP.line())) {
+            return Optional.of(backup.map(this::compareWith).orElse(SUCCESS));
         } else if (REMOVALS.containsKey(line)) {
             files.remove(REMOVALS.get(line));
         } else {
             return Optional.empty();
         }
         return Optional.of(SUCCESS);
+    }
+
+    private CommandResult compareWith(Map<String, String> saved) {
+        boolean onlyDaemonJson = EngineFiles.PATHS.stream()
+                .allMatch(path -> path.equals(EngineFiles.DAEMON_JSON) || Objects.equals(saved.get(path), files.get(path)));
+        return new CommandResult(0, onlyDaemonJson ? EngineFiles.ONLY_DAEMON_JSON + saved.getOrDefault(EngineFiles.DAEMON_JSON, "") : "", "");
     }
 
     private SortedMap<String, String> engineFiles() {

@@ -66,6 +66,9 @@ public record EngineSpec(
      */
     public static final String RESTART_DUE = "restart_due";
 
+    /** Observed after an interrupted change of settings that only a restart can finish. It makes the plan show that restart. */
+    public static final String INTERRUPTED_CHANGE = "interrupted_change";
+
     public static final String VERSION = "version";
     public static final String PRELOAD = "preload";
     public static final String USERS = "users";
@@ -94,6 +97,7 @@ public record EngineSpec(
             ROOTLESS,
             RUNNING,
             RESTART_DUE,
+            INTERRUPTED_CHANGE,
             ON_FAILURE,
             ON_DESTROY,
             PATCH_LEVEL,

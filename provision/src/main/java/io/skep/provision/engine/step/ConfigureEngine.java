@@ -60,8 +60,8 @@ public record ConfigureEngine(
         HostFacts facts = host.facts();
         tls.ifPresent(engineTls -> engineTls.check(host.name(), facts, status.installed()));
         // After an interrupted change the key on the host may not match the certificate, so both are renewed.
-        EngineFiles after =
-                host.desiredFiles(before, resolved, removedSettings, renewCertificate || status.changePending());
+        boolean awaitsRestart = before.awaitRestart(host.connection(), status);
+        EngineFiles after = host.desiredFiles(before, resolved, removedSettings, renewCertificate || awaitsRestart);
         boolean unchanged = after.equals(before) && !status.changePending();
         if (unchanged
                 && status.isOperational()
@@ -77,7 +77,7 @@ public record ConfigureEngine(
         }
         checkNoDataLoss(host.name(), status, before, after);
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
-        checkPreconditions(change);
+        checkPreconditions(change, awaitsRestart);
         if (unchanged) {
             Optional<String> problem = host.restartAndVerify(desired, tls.isPresent());
             if (problem.isPresent()) {
@@ -85,7 +85,7 @@ public record ConfigureEngine(
             }
             return host.outputs(desired);
         }
-        apply(host, change, desired);
+        apply(host, change, desired, awaitsRestart);
         return host.outputs(desired);
     }
 
@@ -93,18 +93,18 @@ public record ConfigureEngine(
      * Fails if the change is certain to fail. The preflight check finds the same problems, but it can be skipped, and
      * it cannot check hosts that the plan creates.
      */
-    private static void checkPreconditions(SettingsChange change) {
+    private static void checkPreconditions(SettingsChange change, boolean awaitsRestart) {
         Optional<EngineProblem> problem = change.flagConflicts().stream()
                 .findFirst()
                 .or(() -> change.swarmProblem(change.status().binaryVersion())
                         .filter(_ -> PreviousEngine.isInSwarm(change.status())))
-                .or(() -> change.maskedUnitProblem().filter(_ -> !change.isReloadable()));
+                .or(() -> change.maskedUnitProblem().filter(_ -> awaitsRestart || !change.isReloadable()));
         if (problem.isPresent()) {
             throw problem.get().toError();
         }
     }
 
-    private static void apply(EngineHost host, SettingsChange change, EngineSpec desired)
+    private static void apply(EngineHost host, SettingsChange change, EngineSpec desired, boolean awaitsRestart)
             throws RemoteException, InterruptedException {
         EngineStatus status = change.status();
         EngineFiles before = change.before();
@@ -112,11 +112,11 @@ public record ConfigureEngine(
         host.write(after, before);
         CommandResult validation = host.connection().run(EngineService.VALIDATE);
         if (!validation.isSuccess()) {
-            throw rollBackRejected(host, status, validation.stdout());
+            throw rollBackRejected(host, status, awaitsRestart, validation.stdout());
         }
-        if (!change.isReloadable() || !tryReload(host, status)) {
+        if (awaitsRestart || !change.isReloadable() || !tryReload(host, status)) {
             host.context().progress("restarting the engine");
-            boolean reopenSockets = status.changePending() || after.tls().needsSocketReopen(before.tls());
+            boolean reopenSockets = awaitsRestart || after.tls().needsSocketReopen(before.tls());
             Optional<String> problem = host.restartAndVerify(desired, reopenSockets);
             if (problem.isPresent()) {
                 throw host.rollBack(problem.get(), true, reopenSockets);
@@ -150,10 +150,10 @@ public record ConfigureEngine(
      * Rolls back a file that failed validation and returns the error to throw. Nothing was restarted yet, so a healthy
      * engine only needs its previous files restored.
      */
-    private static UserError rollBackRejected(EngineHost host, EngineStatus status, String reason)
+    private static UserError rollBackRejected(EngineHost host, EngineStatus status, boolean awaitsRestart, String reason)
             throws RemoteException, InterruptedException {
-        if (status.changePending() || !status.isOperational()) {
-            return host.rollBack(reason.strip(), true, status.changePending());
+        if (awaitsRestart || !status.isOperational()) {
+            return host.rollBack(reason.strip(), true, awaitsRestart);
         }
         EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
         return new UserError(

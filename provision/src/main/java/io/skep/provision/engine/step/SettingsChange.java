@@ -20,12 +20,11 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
 
     private static final String LIVE_RESTORE = "live-restore";
 
-    /** Returns whether the running engine can apply the change with a reload instead of a restart. */
+    /** Returns whether the running engine can apply the change with a reload instead of a restart, apart from any interrupted one. */
     public boolean isReloadable() {
         Set<String> keys = DaemonSettings.changedKeys(before.daemonJson(), after.daemonJson());
         keys.removeIf(this::isAlreadyInEffect);
         return status.isOperational()
-                && !status.changePending()
                 && before.environmentFile().equals(after.environmentFile())
                 && before.tls().equals(after.tls())
                 && DaemonSettings.isReloadable(keys);

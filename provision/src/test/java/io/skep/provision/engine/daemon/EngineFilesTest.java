@@ -1,5 +1,7 @@
 package io.skep.provision.engine.daemon;
 
+import java.nio.charset.StandardCharsets;
+import io.skep.cli.Main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -100,11 +102,24 @@ class EngineFilesTest {
                         "timeout 180 systemctl restart docker.service || exit 1");
     }
 
-    private void run(String line) throws IOException, InterruptedException {
+    @Test
+    void the_comparison_prints_the_earlier_daemon_json_unless_another_file_changed() throws Exception {
+        Path daemon = Files.writeString(root.resolve("etc/docker/daemon.json"), "old");
+        run(EngineFiles.BACK_UP.line());
+        Files.writeString(daemon, "new");
+
+        assertThat(run(EngineFiles.COMPARE_BACKUP.line())).isEqualTo(EngineFiles.ONLY_DAEMON_JSON + "old");
+        Files.writeString(root.resolve("etc/docker/server-key.pem"), "new");
+        assertThat(run(EngineFiles.COMPARE_BACKUP.line())).isEmpty();
+    }
+
+    private String run(String line) throws IOException, InterruptedException {
         String localLine = line.replace("/etc/", root + "/etc/")
                 .replace("/var/lib/", root + "/var/lib/")
                 .replace("systemctl daemon-reload", ":");
-        Process process = new ProcessBuilder("sh", "-c", localLine).inheritIO().start();
-        assertThat(process.waitFor()).isZero();
+        Process process = new ProcessBuilder("sh", "-c", localLine).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 }
