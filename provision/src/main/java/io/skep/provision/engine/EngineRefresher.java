@@ -97,7 +97,11 @@ record EngineRefresher(
                 .with(
                         EngineSpec.RESTART_DUE,
                         target.stored().isEmpty() && status.needsRestart() ? EngineSpec.TRUE : Value.NOTHING)
-                .with(EngineSpec.INTERRUPTED_CHANGE, target.stored().isPresent() && status.isOperational() && files.awaitRestart(host, status) ? EngineSpec.TRUE : Value.NOTHING)
+                .with(
+                        EngineSpec.INTERRUPTED_CHANGE,
+                        target.stored().isPresent() && status.isOperational() && files.awaitRestart(host, status)
+                                ? EngineSpec.TRUE
+                                : Value.NOTHING)
                 .with(EngineSpec.VERSION, observedVersion(status))
                 .with(EngineSource.ATTRIBUTE, observedSource(host))
                 .with(EngineSpec.PATCH_LEVEL, observedPatchLevel(host))

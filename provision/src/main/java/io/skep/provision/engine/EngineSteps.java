@@ -58,7 +58,8 @@ public final class EngineSteps {
         static final ChangeScope NEW = new ChangeScope(Set.of(EnginePart.values()), true, false, "", "");
     }
 
-    static final Difference INTERRUPTED = new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), false);
+    static final Difference INTERRUPTED =
+            new Difference(EngineSpec.INTERRUPTED_CHANGE, EngineSpec.TRUE, Values.bool(false), false);
 
     private EngineSteps() {}
 

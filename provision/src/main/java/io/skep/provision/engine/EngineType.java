@@ -251,7 +251,8 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         return observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)
-                ? Stream.concat(differences.stream(), Stream.of(EngineSteps.INTERRUPTED)).toList()
+                ? Stream.concat(differences.stream(), Stream.of(EngineSteps.INTERRUPTED))
+                        .toList()
                 : differences;
     }
 

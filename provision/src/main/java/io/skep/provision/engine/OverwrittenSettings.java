@@ -29,7 +29,12 @@ public final class OverwrittenSettings {
     private static final Differ DIFFER = new Differ(new SecretDigest(EngineType.KIND));
 
     private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
-            EngineSpec.RUNNING, EngineSpec.RESTART_DUE, EngineSpec.INTERRUPTED_CHANGE, EngineSpec.PRELOAD, EngineSpec.USERS, EngineSpec.PATCH_LEVEL);
+            EngineSpec.RUNNING,
+            EngineSpec.RESTART_DUE,
+            EngineSpec.INTERRUPTED_CHANGE,
+            EngineSpec.PRELOAD,
+            EngineSpec.USERS,
+            EngineSpec.PATCH_LEVEL);
 
     private OverwrittenSettings() {}
 

@@ -56,10 +56,8 @@ public final class DisruptionBatches implements OrderRule {
             removeMatching(remaining, node -> matches(node, name)).forEach(canary -> batches.add(List.of(canary)));
         }
         int batchSize = Math.toIntExact(policy.batch());
-        for (List<StepRange> workers : split(
-                removeMatching(
-                        remaining, node -> !NodeSpec.desired(context, node).isManager()),
-                batchSize)) {
+        for (List<StepRange> workers :
+                split(removeMatching(remaining, node -> goesWithWorkers(context, node)), batchSize)) {
             snapshotBeforeDraining(graph, workers);
             batches.add(workers);
         }
@@ -69,6 +67,13 @@ public final class DisruptionBatches implements OrderRule {
         orderSequentially(
                 graph, batches.stream().filter(batch -> !batch.isEmpty()).toList());
         return validateCanaries(context, policy.canary());
+    }
+
+    /** A worker that is replaced by a manager is not demoted first, so the rules for managers would not hold back its drain. */
+    private static boolean goesWithWorkers(PlanContext context, Address node) {
+        return !NodeSpec.desired(context, node).isManager()
+                || (context.change(node) instanceof Change.Replace replace
+                        && !NodeSpec.of(replace.before()).isManager());
     }
 
     private static List<StepRange> removeMatching(Map<Address, StepRange> rangesByNode, Predicate<Address> filter) {

@@ -1,16 +1,15 @@
 package io.skep.cli.simulated;
 
-import org.junit.jupiter.api.Test;
-import io.skep.plans.remote.RemoteException;
-import io.skep.provision.engine.daemon.EngineFiles;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
+import io.skep.provision.engine.daemon.EngineFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +90,8 @@ class EngineRestartsTest {
                 "options = { mtu = 1400 }            | true",
                 "environment = { GODEBUG = \"x\" }   | true"
             })
-    void finishing_an_interrupted_change_restarts_the_engine_only_if_the_plan_says_so(String setting, boolean restarts) throws IOException {
+    void finishing_an_interrupted_change_restarts_the_engine_only_if_the_plan_says_so(String setting, boolean restarts)
+            throws IOException {
         AtomicInteger restartCount = new AtomicInteger();
         AtomicBoolean interrupting = new AtomicBoolean();
         Fate interrupter = new Fate() {
@@ -119,7 +119,9 @@ class EngineRestartsTest {
             restartCount.set(0);
             String output = skep.run("apply", "-auto-approve").out();
 
-            assertThat(output.contains("engine.bravo, which restarts")).as(output).isEqualTo(restarts);
+            assertThat(output.contains("engine.bravo, which restarts"))
+                    .as(output)
+                    .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).as(output).isEqualTo(restarts);
             assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
         }

@@ -89,7 +89,8 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     public static final String ONLY_DAEMON_JSON = "only daemon.json\n";
 
     /** Prints the backup's {@code daemon.json} if no other file differs from its backup, and otherwise nothing. */
-    public static final Command COMPARE_BACKUP = Command.readOnly("sh", "-c", """
+    public static final Command COMPARE_BACKUP =
+            Command.readOnly("sh", "-c", """
             for pair in %2$s; do
               [ "${pair%%%%=*}" = daemon.json ] ||
                 [ "$(cat "${pair#*=}" 2> /dev/null)" = "$(cat "%1$s/${pair%%%%=*}" 2> /dev/null)" ] || exit 0
@@ -99,7 +100,8 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
             """.formatted(BACKUP_DIRECTORY, BACKUP_ENTRIES, ONLY_DAEMON_JSON.strip()));
 
     /** Returns whether these files are the result of an interrupted change that a reload cannot finish. */
-    public boolean awaitRestart(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
+    public boolean awaitRestart(ReadOnlyConnection host, EngineStatus status)
+            throws RemoteException, InterruptedException {
         if (!status.changePending()) {
             return false;
         }

@@ -150,7 +150,10 @@ record EngineCheck(
             }
             return;
         }
-        boolean restarts = installs || hasStep(PatchSystem.class) || !change.isReloadable() || before.awaitRestart(host.connection(), status);
+        boolean restarts = installs
+                || hasStep(PatchSystem.class)
+                || !change.isReloadable()
+                || before.awaitRestart(host.connection(), status);
         if (!restarts && after.equals(before)) {
             return;
         }

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.simulated;
 
-import java.util.Objects;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.daemon.ContainerCheck;
@@ -25,6 +24,7 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -140,8 +140,12 @@ public final class SimulatedEngine {
 
     private CommandResult compareWith(Map<String, String> saved) {
         boolean onlyDaemonJson = EngineFiles.PATHS.stream()
-                .allMatch(path -> path.equals(EngineFiles.DAEMON_JSON) || Objects.equals(saved.get(path), files.get(path)));
-        return new CommandResult(0, onlyDaemonJson ? EngineFiles.ONLY_DAEMON_JSON + saved.getOrDefault(EngineFiles.DAEMON_JSON, "") : "", "");
+                .allMatch(path ->
+                        path.equals(EngineFiles.DAEMON_JSON) || Objects.equals(saved.get(path), files.get(path)));
+        return new CommandResult(
+                0,
+                onlyDaemonJson ? EngineFiles.ONLY_DAEMON_JSON + saved.getOrDefault(EngineFiles.DAEMON_JSON, "") : "",
+                "");
     }
 
     private SortedMap<String, String> engineFiles() {

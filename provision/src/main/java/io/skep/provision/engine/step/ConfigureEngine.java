@@ -150,7 +150,8 @@ public record ConfigureEngine(
      * Rolls back a file that failed validation and returns the error to throw. Nothing was restarted yet, so a healthy
      * engine only needs its previous files restored.
      */
-    private static UserError rollBackRejected(EngineHost host, EngineStatus status, boolean awaitsRestart, String reason)
+    private static UserError rollBackRejected(
+            EngineHost host, EngineStatus status, boolean awaitsRestart, String reason)
             throws RemoteException, InterruptedException {
         if (awaitsRestart || !status.isOperational()) {
             return host.rollBack(reason.strip(), true, awaitsRestart);

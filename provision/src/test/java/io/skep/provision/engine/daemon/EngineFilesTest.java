@@ -1,10 +1,9 @@
 package io.skep.provision.engine.daemon;
 
-import java.nio.charset.StandardCharsets;
-import io.skep.cli.Main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +116,9 @@ class EngineFilesTest {
         String localLine = line.replace("/etc/", root + "/etc/")
                 .replace("/var/lib/", root + "/var/lib/")
                 .replace("systemctl daemon-reload", ":");
-        Process process = new ProcessBuilder("sh", "-c", localLine).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder("sh", "-c", localLine)
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
