@@ -77,7 +77,7 @@ record OpenStackClient(
                 + project.path("id").asString("") + ") at " + keystoneUrl;
     }
 
-    /** Throws a {@link UserError} if a region is set in which the catalog has no compute service. */
+    /** Throws a {@code UserError} if a region is set in which the catalog has no compute service. */
     void checkRegion() throws RemoteException, InterruptedException {
         List<String> regions = ensureSession(null)
                 .catalog()

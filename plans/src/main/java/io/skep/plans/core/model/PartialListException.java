@@ -4,7 +4,7 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 
 /**
- * Thrown by {@link ResourceType#listOwned} when some locations, such as cloud regions, could not be queried. Carries
+ * Thrown by {@link Capabilities.Listing#listOwned} when some locations, such as cloud regions, could not be queried. Carries
  * the resources that were found in the other locations.
  */
 public final class PartialListException extends RemoteException {

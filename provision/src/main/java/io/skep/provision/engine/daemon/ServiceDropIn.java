@@ -70,7 +70,7 @@ public final class ServiceDropIn {
     }
 
     /**
-     * Parses a drop-in or a {@link ServiceExports} file into spec attributes.
+     * Parses a drop-in, or the file of exports that a host without systemd has, into spec attributes.
      *
      * @param environmentNames the variables to report under {@code environment} even if they have the name of a proxy variable
      */
