@@ -45,7 +45,7 @@ firewalld)
 selinux)
   install selinux-policy-default
   # Debian's policy denies parts of its own systemd, cloud-init and engine what they need. Services' shells, nft, sshd and apt stay confined.
-  printf '(typepermissive %s_t)\n' dockerd spc syslogd udev systemd_generator systemd_hostnamed systemd_logind systemd_networkd systemd_tmpfiles > /tmp/stand-in.cil
+  printf '(typepermissive %s_t)\n' dockerd spc mount syslogd udev systemd_generator systemd_hostnamed systemd_logind systemd_networkd systemd_tmpfiles > /tmp/stand-in.cil
   semodule --noreload --install /tmp/stand-in.cil
   sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config
   ;;
