@@ -19,6 +19,10 @@ import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.SwarmType;
+import io.skep.swarm.data.DeclaredVolumeType;
+import io.skep.swarm.data.VolumeBlock;
+import io.skep.swarm.data.VolumeChecks;
+import io.skep.swarm.data.VolumesAroundHosts;
 import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.legacy.LegacyType;
 import io.skep.swarm.manager.Cluster;
@@ -56,7 +60,6 @@ import io.skep.swarm.secret.ContentType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.stack.RenamedStacks;
 import io.skep.swarm.stack.StackBlock;
-import io.skep.swarm.volume.VolumeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,7 +89,7 @@ public final class SwarmTypes {
                 new NetworkType(),
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
-                new VolumeType(),
+                new DeclaredVolumeType(),
                 new ImageType(builderSetup),
                 new NodeImagesType(),
                 new ServiceType());
@@ -103,7 +106,7 @@ public final class SwarmTypes {
                 NetworkType.block(),
                 ContentType.block(ContentKind.SECRET),
                 ContentType.block(ContentKind.CONFIG),
-                VolumeType.block(),
+                new VolumeBlock(),
                 new ImageBlock(),
                 ServiceType.block(),
                 new StackBlock());
@@ -118,6 +121,8 @@ public final class SwarmTypes {
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
+                new VolumeChecks(),
+                new VolumesAroundHosts(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new KeepQuorum(),

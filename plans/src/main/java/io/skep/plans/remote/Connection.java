@@ -44,6 +44,14 @@ public interface Connection extends Looking {
     CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException;
 
+    /**
+     * Starts a command and returns a stream to its standard input and output. It ends when the caller closes the stream. Its
+     * exit status is not reported.
+     */
+    default RemoteStream open(Command command) throws RemoteException, InterruptedException {
+        throw new RemoteException("this connection cannot stream to a command", false);
+    }
+
     /** Writes a file atomically, owned by root, with the given octal mode such as {@code "0644"}. */
     void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException;
 

@@ -9,6 +9,7 @@ public final class Kinds {
     public static final String ENGINE = "engine";
     public static final String ARCHIVE = "archive";
     public static final String FIREWALL = "firewall";
+    public static final String PACKAGE = "package";
     public static final String USER = "user";
     public static final String FILE = "file";
     public static final String DIRECTORY = "directory";
@@ -18,6 +19,7 @@ public final class Kinds {
     public static final String LEGACY_SWARM = "legacy_swarm";
     public static final String NETWORK = "network";
     public static final String VOLUME = "volume";
+    public static final String BACKUP = "backup";
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
     public static final String IMAGE = "image";

@@ -1,10 +1,15 @@
 package io.skep.plans.text;
 
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 
 /** Words counts and long lists the same way in every message. */
 public final class Wording {
+    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
+
     private Wording() {}
 
     /** Returns a count with a noun whose plural ends in "s": {@code 1 host}, {@code 2 hosts}. */
@@ -29,5 +34,26 @@ public final class Wording {
             listed.add(item.toString());
         }
         return items.size() > limit ? listed + " and " + (items.size() - limit) + " more" : listed.toString();
+    }
+
+    /** Returns a size in decimal units, such as {@code 1.5 GB}. */
+    public static String bytes(long bytes) {
+        double amount = bytes;
+        int unit = 0;
+        while (amount >= 1000 && unit < UNITS.size() - 1) {
+            amount /= 1000;
+            unit++;
+        }
+        return unit == 0
+                ? bytes + " B"
+                : String.format(Locale.ROOT, amount < 10 ? "%.1f %s" : "%.0f %s", amount, UNITS.get(unit));
+    }
+
+    /** Returns an age in its largest unit that gives at least 2, such as {@code 5 hours}. */
+    public static String age(Duration age) {
+        if (age.toDays() >= 2) {
+            return count(age.toDays(), "day");
+        }
+        return age.toHours() >= 2 ? count(age.toHours(), "hour") : count(Math.max(0, age.toMinutes()), "minute");
     }
 }

@@ -135,6 +135,16 @@ public final class SimulatedComputer {
         files.put(path, new String(content, StandardCharsets.ISO_8859_1));
     }
 
+    /** Deletes a file. */
+    public synchronized void deleteFile(String path) {
+        files.remove(path);
+    }
+
+    /** Returns the paths of the files that start with a prefix. */
+    public synchronized List<String> pathsStartingWith(String prefix) {
+        return List.copyOf(files.subMap(prefix, prefix + Character.MAX_VALUE).keySet());
+    }
+
     /** Uploads an image archive. Only the IDs and tags of its images are stored. */
     public void uploadArchive(Path file, String path) throws IOException {
         List<ImageArchive.Image> images = ImageArchive.read(file).images();

@@ -115,12 +115,22 @@ final class SocketDialer {
     }
 
     private RemoteStream dialViaCommand(String socketPath) throws RemoteException, InterruptedException {
-        String line = shell.commandLine("exec "
-                + Command.quoteAll(List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio")));
+        List<String> proxy = List.of("docker", "--host", "unix://" + socketPath, "system", "dial-stdio");
+        return open("exec " + Command.quoteAll(proxy), "the engine's socket", socketPath);
+    }
+
+    /** Returns a stream to a script's standard input and output, which is never reused. */
+    RemoteStream open(String script, String subject) throws RemoteException, InterruptedException {
+        return open(script, subject, "");
+    }
+
+    private RemoteStream open(String script, String subject, String socketPath)
+            throws RemoteException, InterruptedException {
+        String line = shell.commandLine(script);
         SessionSlot slot = sessions.openForStream();
         try {
             Session.Command command = slot.exec(line);
-            CommandInput in = new CommandInput(host, command);
+            CommandInput in = new CommandInput(subject + " on " + host, command);
             OutputStream out = command.getOutputStream();
             out.write(shell.inputPrefix());
             out.flush();
@@ -155,16 +165,16 @@ final class SocketDialer {
 
         private static final Duration STDERR_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
-        private final String host;
+        private final String subject;
         private final ByteArrayOutputStream err = new ByteArrayOutputStream();
         private final PreambleFilter stderr;
         private final StreamPump stderrPump;
         private boolean noOutputYet = true;
 
-        CommandInput(String host, Session.Command command) {
+        CommandInput(String subject, Session.Command command) {
             super(new PreambleFilter(command.getInputStream()));
             this.stderr = new PreambleFilter(command.getErrorStream());
-            this.host = host;
+            this.subject = subject;
             this.stderrPump = StreamPump.start(stderr, err);
         }
 
@@ -198,7 +208,7 @@ final class SocketDialer {
                     ? err.toString(StandardCharsets.UTF_8).strip()
                     : stderr.preamble();
             if (!reason.isEmpty()) {
-                throw new IOException("cannot open the engine's socket on " + host + ": " + reason);
+                throw new IOException("cannot open " + subject + ": " + reason);
             }
         }
     }

@@ -201,6 +201,11 @@ final class SshConnection implements Connection {
     }
 
     @Override
+    public RemoteStream open(Command command) throws RemoteException, InterruptedException {
+        return dialer.open(command.line(), "a stream to a command");
+    }
+
+    @Override
     public String toString() {
         return host;
     }

@@ -16,6 +16,7 @@ import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,7 @@ public record PlannedNode(
                 yield Optional.of(withSettings(context, node, List.of(), address));
             }
         };
+        after.ifPresent(node -> putGates(node, address, LocalVolumeSpec.desired(context).values().stream()));
         Change engine = context.change(address.engine());
         boolean interrupted = destroys(change)
                 || hostDestroyed
@@ -136,7 +138,24 @@ public record PlannedNode(
                 .hostname()
                 .ifPresent(name -> node.withObject("/Description").put("Hostname", name));
         NodeAttributes.putSpec(node, values, List.of());
+        putGates(
+                node,
+                address,
+                context.addresses(Kinds.VOLUME).stream()
+                        .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream()));
         return node;
+    }
+
+    private static void putGates(ObjectNode node, Address address, Stream<LocalVolumeSpec> volumes) {
+        volumes.forEach(volume -> {
+            if (!node.at("/Spec/Labels").isNull()) {
+                ObjectNode labels = node.withObject("/Spec/Labels");
+                labels.remove(LocalVolumeSpec.gate(volume.name()));
+                if (volume.hostAddress().equals(address.host())) {
+                    labels.put(LocalVolumeSpec.gate(volume.name()), "true");
+                }
+            }
+        });
     }
 
     private static ObjectNode withSettings(

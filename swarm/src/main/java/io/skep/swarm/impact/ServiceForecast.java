@@ -11,6 +11,7 @@ import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.VolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,9 @@ final class ServiceForecast {
         if (isMovedToAnotherNetwork()) {
             effects.add(Effect.RESTART);
         }
+        if (isPausedForVolume()) {
+            effects.add(Effect.PAUSE);
+        }
         if (!evicting().isEmpty()) {
             effects.add(Effect.RELOCATE);
         }
@@ -168,6 +172,18 @@ final class ServiceForecast {
                 .filter(network -> attached.contains(network.withoutDeposedSuffix()))
                 .anyMatch(network -> context.change(network) instanceof Change.Replace
                         || (network.isDeposed() && context.change(network) instanceof Change.Delete));
+    }
+
+    private boolean isPausedForVolume() {
+        PlanContext context = swarm.context();
+        List<String> mounted = LocalVolumeSpec.mountedBy(before);
+        return !mounted.isEmpty()
+                && context.addresses(Kinds.VOLUME).stream()
+                        .filter(volume -> !(context.change(volume) instanceof Change.NoOp
+                                || context.change(volume) instanceof Change.Forget))
+                        .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
+                        .anyMatch(volume -> mounted.contains(volume.name())
+                                && volume.status() != LocalVolumeSpec.Status.UNDECLARED);
     }
 
     private boolean losesClusterVolume() {

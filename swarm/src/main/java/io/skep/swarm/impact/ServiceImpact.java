@@ -34,6 +34,8 @@ public record ServiceImpact(
         REPLACE("replace"),
         /** A rolling update replaces every task. */
         RESTART("restart"),
+        /** The tasks stop while a declared volume that they mount is moved, restored or replaced. */
+        PAUSE("pause"),
         /** The service's placement or a node changes, so the swarm stops the tasks whose nodes no longer qualify. */
         RELOCATE("relocate"),
         /** The service may have tasks on a node that goes out of service. */

@@ -87,11 +87,18 @@ public final class DisruptionBatches implements OrderRule {
         return ranges.stream().gather(Gatherers.windowFixed(batchSize)).toList();
     }
 
+    /** Ordering neighbors suffices until other edges, such as those of a volume that moves, reverse a pair. */
     private static void orderSequentially(StepGraph graph, List<List<StepRange>> batches) {
+        boolean reversed = false;
         for (int index = 1; index < batches.size(); index++) {
             List<Node> starts =
                     batches.get(index).stream().map(StepRange::first).toList();
-            batches.get(index - 1).forEach(earlier -> graph.orderAllAfter(starts, earlier.last()));
+            for (int earlier = index - 1; earlier >= 0 && (reversed || earlier == index - 1); earlier--) {
+                for (StepRange range : batches.get(earlier)) {
+                    graph.orderAllAfter(starts, range.last());
+                    reversed = reversed || starts.stream().anyMatch(start -> !graph.comesAfter(start, range.last()));
+                }
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.data.RemoveLocalVolume;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.LeaveDeposedNetwork;
 import io.skep.swarm.network.RemoveDeposedNetwork;
@@ -61,6 +62,7 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
                 || unwrapped instanceof RemoveDeposedNetwork
                 || unwrapped instanceof RestoreIngress
                 || unwrapped instanceof RemoveVolume
+                || unwrapped instanceof RemoveLocalVolume
                 || unwrapped instanceof RemoveContent
                 || unwrapped instanceof RemoveDeposedContent;
     }

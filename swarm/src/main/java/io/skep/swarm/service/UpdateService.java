@@ -82,7 +82,7 @@ public record UpdateService(
     }
 
     /** Modifies a spec so that the swarm replaces all tasks, as {@code docker service update --force} does. */
-    static ObjectNode forceUpdate(ObjectNode spec) {
+    public static ObjectNode forceUpdate(ObjectNode spec) {
         ObjectNode task = DocumentWriter.getOrCreateObject(spec, "TaskTemplate");
         task.put("ForceUpdate", task.path("ForceUpdate").asLong(0) + 1);
         return spec;

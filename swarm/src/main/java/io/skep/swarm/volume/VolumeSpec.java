@@ -6,6 +6,8 @@ import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -78,7 +80,18 @@ public record VolumeSpec(
                     .replacing());
 
     static final Schema SCHEMA = Schema.of(
-                    required("driver", TEXT, "The CSI plugin that creates the volume.")
+                    optional(
+                            Kinds.HOST,
+                            new Type.Reference(Kinds.HOST),
+                            "The host that holds a local volume. Changing it moves the data."),
+                    optional(
+                            "name",
+                            new Type.Form("[A-Za-z0-9][\\w.-]+", "a volume's name, such as \"shop_db\""),
+                            "A local volume's name in Docker. Default: the block's label."),
+                    optional(
+                                    "driver",
+                                    TEXT,
+                                    "The CSI plugin that creates a cluster volume. Required unless host is set.")
                             .replacing()
                             .since(MIN_API_VERSION),
                     defaulted("options", MAP, Entries.NONE, "Options for the plugin.")
@@ -98,6 +111,7 @@ public record VolumeSpec(
                             .replacing(),
                     defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the volume.")
                             .replacing())
+            .withBlock(Kinds.BACKUP, false, false, BackupSpec.BLOCK)
             .withBlock("access", false, false, ACCESS)
             .withBlock("capacity", false, false, CAPACITY)
             .withBlock("requisite", false, true, TOPOLOGY)
@@ -119,7 +133,7 @@ public record VolumeSpec(
     }
 
     /** Returns the body with the default {@code access} settings applied and empty block lists removed. */
-    static Entries normalize(Entries body) {
+    public static Entries normalize(Entries body) {
         VolumeSpec spec = of(body);
         Entries access = Entries.NONE
                 .with("scope", Values.text("single"))

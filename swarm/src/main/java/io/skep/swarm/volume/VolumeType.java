@@ -2,7 +2,6 @@ package io.skep.swarm.volume;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -14,7 +13,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ApiVersionCheck;
-import io.skep.swarm.document.ClusterBlock;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmObject;
@@ -28,18 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The {@code volume} resource type: a cluster volume provided by a CSI plugin. Only its availability can be updated in
+ * The cluster volumes of the {@code volume} resource type, each provided by a CSI plugin. Only its availability can be updated in
  * place. Any other change replaces it with an empty volume.
  */
-public final class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsable {
+public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsable {
 
     public VolumeType() {
         super(Kinds.VOLUME, VolumeSpec.SCHEMA, SwarmVolume.ID);
-    }
-
-    /** Returns the block type for {@code volume "name" { ... }}. */
-    public static BlockType block() {
-        return new ClusterBlock(new VolumeType(), _ -> List.of(), _ -> {}, VolumeSpec::normalize);
     }
 
     @Override

@@ -3,13 +3,13 @@ package io.skep.cli.copy;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.Terminal;
+import io.skep.plans.text.Wording;
 import io.skep.provision.copy.CopyListener;
 import io.skep.provision.copy.CopyLocation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Locale;
 
 /**
  * Prints the progress of each file copy. A terminal gets one line that is updated in place. Any other output gets one
@@ -20,7 +20,6 @@ import java.util.Locale;
 public final class CopyProgress implements CopyListener {
 
     private static final Duration UPDATE_INTERVAL = Duration.ofMillis(200);
-    private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
 
     private final PrintWriter out;
     private final boolean interactive;
@@ -50,7 +49,7 @@ public final class CopyProgress implements CopyListener {
         if (interactive && Duration.between(lastPrintedAt, now).compareTo(UPDATE_INTERVAL) >= 0) {
             lastPrintedAt = now;
             long percent = size == 0 ? 100 : Math.min(100, bytes * 100 / size);
-            out.print("\r\033[K" + description + "  " + percent + "% of " + formatBytes(size));
+            out.print("\r\033[K" + description + "  " + percent + "% of " + Wording.bytes(size));
             out.flush();
         }
     }
@@ -59,20 +58,8 @@ public final class CopyProgress implements CopyListener {
     public void finished(long bytes) {
         double seconds =
                 Math.max(0.001, Duration.between(startedAt, clock.instant()).toMillis() / 1000.0);
-        String rate = seconds >= 1 ? ", " + formatBytes(Math.round(bytes / seconds)) + "/s" : "";
-        out.println((interactive ? "\r\033[K" : "") + description + "  " + formatBytes(bytes) + rate);
+        String rate = seconds >= 1 ? ", " + Wording.bytes(Math.round(bytes / seconds)) + "/s" : "";
+        out.println((interactive ? "\r\033[K" : "") + description + "  " + Wording.bytes(bytes) + rate);
         out.flush();
-    }
-
-    private static String formatBytes(long bytes) {
-        double amount = bytes;
-        int unit = 0;
-        while (amount >= 1000 && unit < UNITS.length - 1) {
-            amount /= 1000;
-            unit++;
-        }
-        return unit == 0
-                ? bytes + " B"
-                : String.format(Locale.ROOT, amount < 10 ? "%.1f %s" : "%.0f %s", amount, UNITS[unit]);
     }
 }

@@ -38,6 +38,7 @@ import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.setting.HostSettings;
 import io.skep.provision.setting.SettingsOrder;
 import io.skep.swarm.SwarmTypes;
+import io.skep.swarm.data.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
 import io.skep.swarm.service.ServiceType;
@@ -132,7 +133,7 @@ public record Components(
      * Returns a copy of the topology with the implied resources and default values that depend on more than one block.
      */
     public Topology withDerivedConfiguration(Topology declared, Diagnostics diagnostics) {
-        Topology topology = HostSettings.expand(declared, diagnostics);
+        Topology topology = HostSettings.expand(DeclaredVolumes.complete(declared, diagnostics), diagnostics);
         SortedMap<Address, Resource> resources =
                 SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources()));
         return topology.with(

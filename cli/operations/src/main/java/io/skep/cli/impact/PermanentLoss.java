@@ -7,6 +7,7 @@ import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.data.RemoveLocalVolume;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.secret.RemoveContent;
@@ -32,7 +33,7 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         HOST,
         /** Whatever a service has stored in local volumes on destroyed hosts. */
         LOCAL_VOLUMES,
-        /** A cluster volume with its data. */
+        /** A declared or cluster volume with its data. */
         VOLUME,
         /** The value of a secret, which neither the swarm nor the state gives back. */
         SECRET,
@@ -70,6 +71,7 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         return switch (step) {
             case DestroyHost host when !outlivesSkep(host) -> Optional.of(Kind.HOST);
             case RemoveVolume _ -> Optional.of(Kind.VOLUME);
+            case RemoveLocalVolume volume when !volume.erase() -> Optional.of(Kind.VOLUME);
             case RemoveContent content when content.address().is(Kinds.SECRET) -> Optional.of(Kind.SECRET);
             case DissolveSwarm _ -> Optional.of(Kind.SWARM);
             default -> Optional.empty();

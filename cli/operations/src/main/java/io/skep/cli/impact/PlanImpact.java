@@ -2,6 +2,7 @@ package io.skep.cli.impact;
 
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import java.util.List;
@@ -22,7 +23,8 @@ public record PlanImpact(
         List<Address> undrainedRestarts,
         SwarmImpact swarm,
         Optional<QuorumMargin> quorum,
-        List<PermanentLoss> losses) {
+        List<PermanentLoss> losses,
+        List<VolumeImpact> volumes) {
 
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
@@ -60,7 +62,13 @@ public record PlanImpact(
                 .sorted()
                 .toList();
         SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
-        return new PlanImpact(drains, undrained, swarm, QuorumMargin.of(index), PermanentLoss.of(index, swarm));
+        return new PlanImpact(
+                drains,
+                undrained,
+                swarm,
+                QuorumMargin.of(index),
+                PermanentLoss.of(index, swarm),
+                VolumeImpact.fromStored(plan.metadata().forecasts()));
     }
 
     /** Returns the services whose tasks may stop. */
@@ -96,6 +104,7 @@ public record PlanImpact(
                 && leavingData().isEmpty()
                 && swarm.complete()
                 && losses.isEmpty()
+                && volumes.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }
 }

@@ -80,6 +80,7 @@ final class SimulatedConnection implements Connection {
                 "run " + command,
                 command,
                 host -> runBuiltin(command)
+                        .or(() -> fleet.volumesOf(host).respond(command))
                         .or(() -> host.computer()
                                 .respond(command, fleet.kinds())
                                 .map(result -> {
@@ -133,8 +134,9 @@ final class SimulatedConnection implements Connection {
         if (host.isFirewallFlushed() && command.line().equals(ContainerNetworking.COMMAND.line())) {
             return new CommandResult(0, "Docker's iptables rules are missing from FORWARD\n", "");
         }
-        return host.computer()
-                .respond(command, fleet.kinds())
+        return fleet.volumesOf(host)
+                .respond(command)
+                .or(() -> host.computer().respond(command, fleet.kinds()))
                 .map(fleet::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
                 .or(() -> LatencyProbe.simulate(command, address -> fleet.roundTrip(hostName, address)))

@@ -17,6 +17,7 @@ import io.skep.provision.ProvisionTypes;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
+import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
@@ -380,6 +381,18 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
             throw new RemoteException(name + ": connection timed out", true);
         }
         return host;
+    }
+
+    /** Returns the declared volumes of a host. */
+    SimulatedVolumes volumesOf(SimulatedHost host) {
+        return new SimulatedVolumes(
+                new SimulatedDisk(this, host),
+                address -> machines.all().stream()
+                        .filter(machine -> machine.address().equals(address) && !machine.isOff())
+                        .map(this::host)
+                        .filter(peer -> peer.checkReachable(clock.now()))
+                        .findFirst()
+                        .map(peer -> new SimulatedDisk(this, peer)));
     }
 
     /** Persists a host after a change. */

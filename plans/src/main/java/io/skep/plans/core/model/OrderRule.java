@@ -39,6 +39,15 @@ public interface OrderRule {
     }
 
     /**
+     * Reads what is too costly to read unless a plan has certain changes, such as the size of a volume that moves. If any rule
+     * returns a result, the plan is made again, and {@link PlanContext#survey} has it.
+     */
+    default Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
+            throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
      * Returns what the plan should record about its consequences beyond its changes, under keys that no other rule
      * uses. The entries are stored and shown, so they must not contain secrets.
      */

@@ -1,8 +1,10 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher;
@@ -12,6 +14,8 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,8 +47,33 @@ public final class PlanOperation {
             State state = loadOrInitializeState(topology);
             RefreshSnapshot refresh = refresh(topology, state, options);
             onRefresh.accept(refresh);
-            return plan(topology, state, refresh, options);
+            PlanResult result = plan(topology, state, refresh, options, refresh.surveys());
+            List<Record> surveys = new ArrayList<>(refresh.surveys());
+            if (options.refresh() && result.plan().isPresent()) {
+                surveys.addAll(surveyChanges(result.plan().get(), state, refresh));
+            }
+            return surveys.size() == refresh.surveys().size()
+                    ? result
+                    : plan(topology, state, refresh, options, surveys);
         }
+    }
+
+    private List<Record> surveyChanges(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
+        ReadContext view = new Refresher(context).readContext(state, refresh);
+        OrderRule.SurveyScope scope = new OrderRule.SurveyScope(
+                kind -> {
+                    TreeMap<Address, Entries> specs = new TreeMap<>();
+                    plan.desired()
+                            .subMap(Address.lowerBound(kind), Address.upperBound(kind))
+                            .forEach((address, resource) -> specs.put(address, resource.spec()));
+                    return specs;
+                },
+                context.parallelism());
+        List<Record> surveys = new ArrayList<>();
+        for (OrderRule rule : context.rules()) {
+            rule.surveyChanges(view, scope, plan.changes()).ifPresent(surveys::add);
+        }
+        return surveys;
     }
 
     /**
@@ -67,7 +96,8 @@ public final class PlanOperation {
         return new Refresher(context).refresh(moved, desired, topology.name(), directives, options.refresh());
     }
 
-    private PlanResult plan(Topology topology, State state, RefreshSnapshot refresh, PlanOptions options) {
+    private PlanResult plan(
+            Topology topology, State state, RefreshSnapshot refresh, PlanOptions options, List<Record> surveys) {
         SecretDigest digests = new SecretDigest(state.lineage());
         TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
         TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();
@@ -77,7 +107,7 @@ public final class PlanOperation {
             diagnostics.put(address, pinned.diagnostics());
         });
         PlanResult result = new Planner(context.types(), context.rules(), context.resolver(), digests)
-                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics, refresh.surveys());
+                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics, surveys);
         return new PlanResult(
                 result.plan().map(plan -> plan.withWarningTexts(context.redactor()::redactOwn)),
                 result.diagnostics(),

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
@@ -49,6 +50,12 @@ public final class RejectionTracker {
         public Optional<Record> survey(ReadContext context, SurveyScope scope)
                 throws RemoteException, InterruptedException {
             return rule.survey(context, scope);
+        }
+
+        @Override
+        public Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
+                throws InterruptedException {
+            return rule.surveyChanges(context, scope, changes);
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -55,7 +56,9 @@ public record ApplyNodeSettings(
         OwnerLabels.remove(labels, removedLabels);
         settings.labels().forEach(labels::put);
         if (settings.exclusive()) {
-            labels.retain(settings.labels().keySet());
+            labels.retain(labels.propertyNames().stream()
+                    .filter(key -> settings.labels().containsKey(key) || LocalVolumeSpec.isGate(key))
+                    .toList());
         }
         new DocumentWriter(desired, current).text("availability", "Availability");
         if (settings.isManager()) {

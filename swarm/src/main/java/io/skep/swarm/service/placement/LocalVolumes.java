@@ -4,7 +4,9 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * tasks but not this data, so a moved task starts without it. Has no side effects.
  *
  * <p>A {@code local} volume whose options mount a file server is not included, and neither is a bind mount of something
- * that every host has, such as the engine's socket.
+ * that every host has, such as the engine's socket, or a declared volume, which the tasks cannot leave.
  *
  * @param names the names of the volumes and the paths of the bind mounts, or {@link #SENSITIVE} in place of one
  */
@@ -63,7 +65,9 @@ public record LocalVolumes(List<String> names) {
                     mount.readOnly(),
                     mount.volume().driver(),
                     mount.volume().options().getOrDefault("type", ""));
-            if (local && sourceFilter.test(source)) {
+            if (local
+                    && sourceFilter.test(source)
+                    && !service.constraints().contains(LocalVolumeSpec.constraint(source))) {
                 names.add(sensitive ? SENSITIVE : source);
             }
         });
@@ -81,6 +85,8 @@ public record LocalVolumes(List<String> names) {
                         mount.at("/VolumeOptions/DriverConfig/Name").asString(""),
                         mount.at("/VolumeOptions/DriverConfig/Options/type").asString("")))
                 .map(mount -> mount.path("Source").asString(""))
+                .filter(source -> !ObservedValues.texts(spec.at("/TaskTemplate/Placement/Constraints"))
+                        .contains(LocalVolumeSpec.constraint(source)))
                 .toList());
     }
 

@@ -6,6 +6,7 @@ import io.skep.cli.impact.QuorumMargin;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import java.util.Locale;
 
@@ -41,8 +42,22 @@ public final class ImpactJson {
                         impact.leavingData().stream()
                                 .map(ImpactJson::leftBehind)
                                 .toList())
+                .with(
+                        "volumes",
+                        impact.volumes().stream().map(ImpactJson::volume).toList())
                 .with("quorum", impact.quorum().map(ImpactJson::quorum).orElse(null))
                 .with("losses", impact.losses().stream().map(ImpactJson::loss).toList());
+    }
+
+    private static JsonWriter.Fields volume(VolumeImpact volume) {
+        return JsonWriter.object()
+                .with("address", volume.address())
+                .with("action", volume.snapshot().isPresent() ? "restore" : "move")
+                .with("hosts", volume.hosts())
+                .with("bytes", volume.bytes().orElse(null))
+                .with("snapshot", volume.snapshot().orElse(null))
+                .with("services", volume.services())
+                .with("parked", volume.parked());
     }
 
     private static JsonWriter.Fields drain(PlanImpact.Drain drain) {

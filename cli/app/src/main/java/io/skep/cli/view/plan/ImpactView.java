@@ -8,6 +8,8 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +87,11 @@ public final class ImpactView {
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
                 new Topic("Engines restarted without a drain", true, addresses(impact.undrainedRestarts(), "")),
+                new Topic("Volumes that move", false, volumes(impact.volumes(), false)),
+                new Topic(
+                        "Volumes restored from a backup, without what was written since",
+                        true,
+                        volumes(impact.volumes(), true)),
                 new Topic("Services that may restart or stop", false, services(impact.services())),
                 new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
                 new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData()))));
@@ -96,7 +103,8 @@ public final class ImpactView {
         impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
         if (!impact.losses().isEmpty()) {
             topics.add(new Topic("Lost for good", true, losses(impact.losses())));
-        } else if (impact.leavingData().isEmpty()) {
+        } else if (impact.leavingData().isEmpty()
+                && volumes(impact.volumes(), true).isEmpty()) {
             topics.add(new Topic("Nothing is lost for good", false, List.of()));
         }
         return topics;
@@ -167,7 +175,11 @@ public final class ImpactView {
         List<ServiceImpact.Effect> effects = service.effects();
         // A rolling update stops every task, so the other causes add nothing.
         Stream<String> notes = effects.stream()
-                .limit(effects.getFirst() == ServiceImpact.Effect.RESTART ? 1 : effects.size())
+                .limit(
+                        effects.getFirst() == ServiceImpact.Effect.RESTART
+                                        || effects.getFirst() == ServiceImpact.Effect.PAUSE
+                                ? 1
+                                : effects.size())
                 .map(effect -> switch (effect) {
                     case REMOVE -> "removed";
                     case REPLACE -> "replaced, and down in between";
@@ -176,12 +188,32 @@ public final class ImpactView {
                                 + (service.attributes().isEmpty()
                                         ? ""
                                         : ": " + String.join(", ", service.attributes()));
+                    case PAUSE -> "paused for its volume";
                     case RELOCATE -> "tasks on nodes that no longer meet the constraints";
                     case RESCHEDULE -> "tasks on nodes that go out of service";
                     case DETACH -> "tasks that use a drained cluster volume";
                     case SCALE_DOWN -> "scaled down";
                 });
         return notes.collect(Collectors.joining("; ")) + (service.managed() ? "" : "; not managed by skep");
+    }
+
+    private static List<Item> volumes(List<VolumeImpact> volumes, boolean restored) {
+        return volumes.stream()
+                .filter(volume -> volume.snapshot().isPresent() == restored)
+                .map(volume -> new Item(
+                        volume.address() + ": "
+                                + volume.hosts().stream()
+                                        .map(host -> Address.parse(host).label())
+                                        .collect(Collectors.joining(" -> "))
+                                + (restored || volume.services().isEmpty()
+                                        ? ""
+                                        : "; pauses " + String.join(", ", volume.services())),
+                        volume.snapshot()
+                                .orElseGet(() -> volume.bytes()
+                                                .map(Wording::bytes)
+                                                .orElse("size not known")
+                                        + (volume.parked() ? "; the services are down until the last move" : ""))))
+                .toList();
     }
 
     private static List<Item> leftBehind(List<ServiceImpact> services) {

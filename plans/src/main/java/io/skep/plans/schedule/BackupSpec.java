@@ -1,0 +1,142 @@
+package io.skep.plans.schedule;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The backups of a declared volume: its {@code backup} block, with the volume's host and name. May hold secrets.
+ *
+ * <p>A snapshot holds the directory {@code /_data}. It has the volume's name as its tag and the topology's name as its host, so it is
+ * found wherever the volume was, and volumes can share a repository.
+ */
+public record BackupSpec(
+        String host,
+        String volume,
+        String repository,
+        String password,
+        SortedMap<String, String> environment,
+        String schedule,
+        String timeZone,
+        SortedMap<String, Long> keep,
+        List<String> command,
+        Optional<String> service,
+        boolean stop) {
+
+    private static final Type TEXT = new Type.Text();
+    private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
+    private static final String SECRET_NAME = ".*(SECRET|KEY|PASSWORD|TOKEN|SAS).*";
+
+    /** The schema of the block. */
+    public static final Schema BLOCK = Schema.of(
+            Attribute.required(
+                    "repository", TEXT, "The restic repository, such as \"s3:https://s3.example.org/backups\"."),
+            Attribute.required("password", TEXT, "The password that encrypts the repository. Must be sensitive."),
+            Attribute.defaulted(
+                    "environment",
+                    new Type.MapOf(TEXT, false),
+                    Entries.NONE,
+                    "Environment variables for restic, such as AWS_ACCESS_KEY_ID. Keys and passwords must be sensitive."),
+            Attribute.defaulted("schedule", TEXT, Values.text("@daily"), "When to back up, in cron syntax."),
+            Attribute.defaulted("time_zone", TEXT, Values.text(Cron.DEFAULT_ZONE), "The schedule's time zone."),
+            Attribute.defaulted(
+                    "keep",
+                    new Type.MapOf(new Type.Number(true), false),
+                    Entries.NONE,
+                    "How many snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
+            Attribute.optional(
+                    "command",
+                    new Type.ListOf(TEXT, true),
+                    "A command to run in the task before each backup, such as one that writes a dump into the volume."),
+            Attribute.optional(
+                    "service",
+                    TEXT,
+                    "The name of the service whose task runs the command, if several mount the volume."),
+            Attribute.defaulted(
+                    "stop",
+                    new Type.Bool(),
+                    Values.bool(false),
+                    "Whether the tasks that mount the volume stop during each backup."));
+
+    /** The schema of the resource. */
+    public static final Schema SCHEMA = BLOCK.withAttributes(List.of(
+            Attribute.required(Kinds.HOST, new Type.Reference(Kinds.HOST), "The volume's host.")
+                    .replacing(),
+            Attribute.required(Kinds.VOLUME, TEXT, "The volume's name.").replacing()));
+
+    private static final SpecReader<BackupSpec> READER = SpecReader.of(BackupSpec.class, SCHEMA);
+
+    public static BackupSpec of(Entries spec) {
+        return READER.read(spec);
+    }
+
+    /** Returns the errors in a block, by field. */
+    public static SortedMap<String, String> problems(Entries block) {
+        BackupSpec spec = of(block);
+        SortedMap<String, String> problems = new TreeMap<>();
+        for (String field : List.of("schedule", "time_zone", "keep", "command", "service", "stop")) {
+            if (OpaqueValues.containsSecret(block.get(field)) || OpaqueValues.containsUnknown(block.get(field))) {
+                return new TreeMap<>(Map.of(field, field + " cannot be sensitive or unknown until apply."));
+            }
+        }
+        Cron.problem(spec.schedule, spec.timeZone).ifPresent(problem -> problems.put("schedule", problem + "."));
+        if (!PERIODS.containsAll(spec.keep.keySet())
+                || spec.keep.values().stream().anyMatch(count -> count < 1)) {
+            problems.put("keep", "keep takes numbers above 0 for " + String.join(", ", PERIODS) + ".");
+        }
+        if (spec.service.isPresent() && spec.command.isEmpty()) {
+            problems.put("service", "service has no effect without command.");
+        }
+        if (block.get("password") instanceof Value.Text) {
+            problems.put("password", inClear("password"));
+        } else if (spec.password.isEmpty() && block.get("password") instanceof Value.Secret) {
+            problems.put("password", "password is empty.");
+        }
+        if (block.get("repository") instanceof Value.Text(String url) && url.matches("(?s).*://[^/]*:[^/]*@.*")) {
+            problems.put("repository", inClear("repository, which contains a password,"));
+        }
+        spec.environment.forEach((name, _) -> {
+            if (!name.matches("[A-Z_][A-Z0-9_]*")) {
+                problems.put(
+                        "environment", "The names in environment consist of capital letters, digits and underscores.");
+            } else if (name.matches(SECRET_NAME)
+                    && !name.matches(".*_(ID|FILE)")
+                    && block.get("environment") instanceof Entries values
+                    && values.get(name) instanceof Value.Text) {
+                problems.put("environment", inClear(name));
+            }
+        });
+        return problems;
+    }
+
+    private static String inClear(String subject) {
+        return "The " + subject + " would be stored in clear. Take it from a variable with sensitive = true.";
+    }
+
+    /** Returns shell code that exports what restic needs, and the topology's name as {@code SKEP_TOPOLOGY}. */
+    public String exports(String topology) {
+        SortedMap<String, String> variables = new TreeMap<>(environment);
+        variables.putAll(
+                Map.of("RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD", password, "SKEP_TOPOLOGY", topology));
+        StringBuilder code = new StringBuilder();
+        variables.forEach((name, value) -> code.append("export " + name + "=" + Command.singleQuote(value) + "\n"));
+        return code.toString();
+    }
+
+    @Override
+    public String toString() {
+        return "the backups of " + volume;
+    }
+}

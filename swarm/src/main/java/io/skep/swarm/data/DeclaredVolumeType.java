@@ -1,0 +1,244 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Capabilities.Sequencing;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import io.skep.swarm.volume.VolumeType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The {@code volume} resource type. A volume with a {@code host} is a local one, and any other is left to {@link VolumeType}. */
+public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing {
+
+    private static boolean isLocal(Entries spec) {
+        return LocalVolumeSpec.ifLocal(spec).isPresent();
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        if (copy.realSpecs(copy.address()).noneMatch(DeclaredVolumeType::isLocal)) {
+            return super.isCopied(copy);
+        }
+        copy.note("Volumes start empty.");
+        return true;
+    }
+
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        if (!isLocal(target.spec())) {
+            return super.read(context, target);
+        }
+        try {
+            return readLocal(context, target);
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e), e.nextSteps());
+        }
+    }
+
+    private static Observed readLocal(ReadContext context, RefreshTarget target)
+            throws RemoteException, InterruptedException {
+        VolumeOutputs stored = VolumeOutputs.of(target.outputs());
+        // An interrupted update has stored the new name.
+        String name = stored.holder()
+                .flatMap(_ -> Values.textOf(target.outputs(), "name"))
+                .orElse(LocalVolumeSpec.of(target.spec()).name());
+        List<Address> configured = Stream.concat(target.desired().stream(), target.stored().stream())
+                .flatMap(spec -> LocalVolumeSpec.ifLocal(spec).stream())
+                .map(LocalVolumeSpec::hostAddress)
+                .toList();
+        VolumeLocation location = VolumeLocation.find(context, name, stored, configured);
+        if (location.newest().isPresent()) {
+            VolumeCopy copy = location.newest().get();
+            boolean outdated = !location.gates().contains(copy.host())
+                    && location.gates().stream().anyMatch(host -> VolumeLocation.isGone(context, host));
+            return present(
+                    target,
+                    copy.host(),
+                    name,
+                    location.isActive() ? Status.ACTIVE : outdated ? Status.OUTDATED : Status.INACTIVE,
+                    VolumeOutputs.toStored(context, copy, location.generation()));
+        } else if (!location.failures().isEmpty()) {
+            // The plan may be the way to give that host up.
+            Address silent = location.failures().firstKey();
+            return target.desired().isPresent() && !silent.equals(configured.getFirst()) && stored.generation() > 0
+                    ? present(target, silent, name, Status.UNREACHABLE, target.outputs())
+                    : new Observed.Unreachable(
+                            String.join("; ", location.failures().values()));
+        } else if (stored.generation() > 0) {
+            return present(target, stored.holderAddress().orElseThrow(), name, Status.LOST, target.outputs());
+        }
+        for (Map.Entry<VolumeCopy, VolumeCopy.Answer> answer :
+                location.answers().entrySet()) {
+            if (answer.getKey().host().equals(configured.getFirst())
+                    && answer.getValue().has("driver")) {
+                Optional<String> driver = answer.getValue().otherDriver();
+                return driver.isPresent()
+                        ? new Observed.Foreign(
+                                answer.getKey() + " has the driver " + driver.get(),
+                                NextStep.manual(
+                                        "Only a plain local volume can be declared with a host. Remove the block."))
+                        : target.desired().isEmpty()
+                                ? new Observed.Absent()
+                                : present(
+                                        target,
+                                        configured.getFirst(),
+                                        name,
+                                        Status.UNDECLARED,
+                                        VolumeOutputs.named(name));
+            }
+        }
+        return new Observed.Absent();
+    }
+
+    private static Observed present(RefreshTarget target, Address host, String name, Status status, Entries outputs) {
+        // A reference has two spellings.
+        Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
+                .filter(spec -> LocalVolumeSpec.ifLocal(spec)
+                        .map(LocalVolumeSpec::hostAddress)
+                        .equals(Optional.of(host)))
+                .map(spec -> spec.get(Kinds.HOST))
+                .findFirst()
+                .orElseGet(() -> Values.text(
+                        host.module().isEmpty()
+                                ? host.toString().substring(Kinds.HOST.length() + 1)
+                                : host.toString()));
+        return new Observed.Present(
+                Entries.NONE
+                        .with(Kinds.HOST, reference)
+                        .with("name", Values.text(name))
+                        .with(LocalVolumeSpec.STATUS, status.toValue()),
+                outputs);
+    }
+
+    @Override
+    public Optional<String> moveRestriction(Address from, Address to, Entries spec) {
+        return isLocal(spec) ? Optional.empty() : super.moveRestriction(from, to, spec);
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return isLocal(resource.spec()) ? Coupling.ORDER : super.coupling(resource, dependency);
+    }
+
+    /** A node that joins again has lost the gate, and a host that is replaced the data. */
+    @Override
+    public List<Difference> inducedDifferences(Entries desired, Change dependency) {
+        Optional<Address> host = LocalVolumeSpec.ifLocal(desired).map(LocalVolumeSpec::hostAddress);
+        boolean recreated = dependency instanceof Change.Replace
+                || (dependency instanceof Change.Create && dependency.address().is(Kinds.NODE));
+        return recreated
+                        && host.filter(own -> own.equals(dependency.address())
+                                        || own.node().equals(dependency.address()))
+                                .isPresent()
+                ? List.of(new Difference(
+                        Kinds.HOST,
+                        Values.text(host.get().label()),
+                        Values.text(host.get().label()
+                                + (dependency.address().is(Kinds.HOST) ? " (replaced)" : " (joins the swarm)")),
+                        false))
+                : List.of();
+    }
+
+    /** {@link VolumesAroundHosts} orders the steps around those of a host that leaves. */
+    @Override
+    public boolean waitsFor(Change dependency) {
+        return !(Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE)
+                        .contains(dependency.address().kind())
+                && (dependency instanceof Change.Replace
+                        || dependency instanceof Change.Delete
+                        || dependency instanceof Change.Forget));
+    }
+
+    @Override
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return isLocal(create.after()) ? localSteps(create.address(), context) : super.createSteps(create, context);
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return isLocal(update.after()) ? localSteps(update.address(), context) : super.updateSteps(update, context);
+    }
+
+    static boolean isRestored(PlanContext context, Address volume) {
+        return (context.change(volume) instanceof Change.Update || context.change(volume) instanceof Change.Create)
+                && VolumeRoutes.isLost(context, volume)
+                && context.spec(volume.as(Kinds.BACKUP)).isPresent();
+    }
+
+    private static List<Step> localSteps(Address volume, PlanContext context) {
+        VolumeRoutes routes = new VolumeRoutes(context);
+        if (!isRestored(context, volume)) {
+            return routes.steps(volume);
+        }
+        VolumeRoutes.Group group = routes.groupOf(volume);
+        return List.of(new RestoreVolume(
+                volume,
+                group.legs().getLast().to(),
+                context.spec(volume.as(Kinds.BACKUP))
+                        .orElseThrow()
+                        .with(RestoreVolume.UNAWAITED, Values.texts(routes.unawaited(group))),
+                VolumeSurvey.of(context)
+                        .newestSnapshot(volume)
+                        .map(Snapshot::id)
+                        .orElse(Snapshot.LATEST),
+                RestoreVolume.LOST));
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        if (!isLocal(delete.before())) {
+            return super.deleteSteps(delete, context);
+        }
+        LocalVolumeSpec before = LocalVolumeSpec.of(delete.before());
+        Address host = before.hostAddress();
+        boolean goesWithMachine = switch (context.change(host)) {
+            case Change.Delete machine -> !isGeneric(machine.before());
+            case Change.Replace machine -> !isGeneric(machine.before());
+            default -> VolumeRoutes.isLost(context, delete.address());
+        };
+        return Stream.of(false, true)
+                .limit(goesWithMachine ? 1 : 2)
+                .<Step>map(erase -> new RemoveLocalVolume(delete.address(), host, before.name(), erase))
+                .toList();
+    }
+
+    private static boolean isGeneric(Entries host) {
+        return HostOutputs.of(host).driver().equals(Optional.of("generic"));
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        Map<String, Class<? extends Step>> classes = new HashMap<>(super.stepClasses());
+        classes.putAll(Map.of(
+                "PlaceVolume",
+                PlaceVolume.class,
+                "RestoreVolume",
+                RestoreVolume.class,
+                "RemoveLocalVolume",
+                RemoveLocalVolume.class));
+        return classes;
+    }
+}

@@ -1,0 +1,225 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives what declared volumes mean for the rest of a topology: their services' constraints, and the programs that the hosts need. */
+public final class DeclaredVolumes {
+
+    private static final Address RSYNC = Address.of(Kinds.PACKAGE, "skep_rsync");
+    private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
+
+    private final SortedMap<Address, Resource> resources;
+    private final Diagnostics diagnostics;
+    private final SortedMap<String, Resource> byName = new TreeMap<>();
+
+    private DeclaredVolumes(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
+        this.resources = new TreeMap<>(resources);
+        this.diagnostics = diagnostics;
+    }
+
+    /** The {@code package} blocks in the result have yet to be expanded. */
+    public static Topology complete(Topology topology, Diagnostics diagnostics) {
+        List<Resource> volumes = topology
+                .resources()
+                .subMap(Address.lowerBound(Kinds.VOLUME), Address.upperBound(Kinds.VOLUME))
+                .values()
+                .stream()
+                .filter(volume -> LocalVolumeSpec.ifLocal(volume.spec()).isPresent())
+                .toList();
+        return volumes.isEmpty()
+                ? topology
+                : topology.with(new DeclaredVolumes(topology.resources(), diagnostics).complete(volumes));
+    }
+
+    /** Returns whether this is the resource that installs rsync or restic on a host. */
+    static boolean isProgramOn(PlanContext context, Address setting, Address host) {
+        Entries spec = context.change(setting) instanceof Change.Delete delete
+                ? delete.before()
+                : context.spec(setting).orElse(Entries.NONE);
+        return Set.of(RSYNC, RESTIC).contains(setting.block())
+                && spec.get(Kinds.HOST).equals(Values.text(host.toString()));
+    }
+
+    private SortedMap<Address, Resource> complete(List<Resource> volumes) {
+        List<String> backedUp = new ArrayList<>();
+        for (Resource volume : volumes) {
+            LocalVolumeSpec spec = LocalVolumeSpec.of(volume.spec());
+            Resource other = byName.put(spec.name(), volume);
+            if (other != null) {
+                error(
+                        "Duplicate volume",
+                        volume,
+                        "has the same name as " + other.address() + ".",
+                        "Give one of them another name.");
+            } else if (!resources.containsKey(spec.hostAddress().node())) {
+                error(
+                        "Volume's host is not in the swarm",
+                        volume,
+                        "is on " + spec.hostAddress() + ", which has no swarm block or does not exist.",
+                        "Name a host with a swarm block.");
+            }
+            Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
+            if (backup != null) {
+                backedUp.add(spec.hostAddress().toString());
+                resources.put(backup.address(), dependingOn(backup, backup.spec(), List.of(RESTIC)));
+            }
+        }
+        for (Resource service : List.copyOf(resources
+                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
+                .values())) {
+            constrain(service);
+        }
+        // Any node may have to stand in for a volume's host, and a manager lists the snapshots when that host is lost.
+        String location = volumes.getFirst().location();
+        install(RSYNC, "rsync", List.of("role=manager", "role=worker"), location);
+        if (!backedUp.isEmpty()) {
+            install(
+                    RESTIC,
+                    "restic",
+                    Stream.concat(Stream.of("role=manager"), backedUp.stream().distinct())
+                            .toList(),
+                    location);
+        }
+        return resources;
+    }
+
+    private void install(Address address, String program, List<String> hosts, String location) {
+        Entries spec = Entries.NONE
+                .with("names", new Value.Unique(new TreeSet<>(Set.of(program))))
+                .with("hosts", Values.texts(hosts))
+                .with("batch", Values.number(10));
+        // A block of the same name replaces this one, for hosts that get the program from elsewhere.
+        resources.putIfAbsent(address, new Resource(address, spec, new TreeSet<>(), location));
+    }
+
+    private void constrain(Resource service) {
+        Entries spec = service.spec().get("mount") instanceof Value.Items mounts
+                ? service.spec().with("mount", OpaqueValues.mapElements(mounts, this::withKnownName))
+                : service.spec();
+        ServiceSpec fields = ServiceSpec.of(spec);
+        List<Resource> volumes = LocalVolumeSpec.mountedBy(fields).stream()
+                .flatMap(name -> Stream.ofNullable(byName.get(name)))
+                .toList();
+        if (volumes.isEmpty()) {
+            return;
+        }
+        check(service, fields, volumes);
+        List<Value> constraints = new ArrayList<>(Values.itemsOf(spec, "constraints"));
+        volumes.stream()
+                .map(volume -> LocalVolumeSpec.constraint(
+                        LocalVolumeSpec.of(volume.spec()).name()))
+                .filter(constraint -> !fields.constraints().contains(constraint))
+                .forEach(constraint -> constraints.add(Values.text(constraint)));
+        resources.put(
+                service.address(),
+                dependingOn(
+                        service,
+                        spec.with("constraints", new Value.Items(constraints)),
+                        volumes.stream().map(Resource::address).toList()));
+    }
+
+    /** A cluster volume's name is known only after apply, so a reference gives an unknown value for every volume. */
+    private Value withKnownName(Value mount) {
+        if (mount instanceof Entries fields && fields.get("source") instanceof Value.Later later) {
+            for (Map.Entry<String, Resource> volume : byName.entrySet()) {
+                if (later.source().expression().equals(volume.getValue().address() + ".name")) {
+                    return fields.with("source", Values.text(volume.getKey()));
+                }
+            }
+        }
+        return mount;
+    }
+
+    private void check(Resource service, ServiceSpec fields, List<Resource> volumes) {
+        if (!(fields.rawConstraints() instanceof Value.Items || fields.rawConstraints() instanceof Value.Nothing)) {
+            error(
+                    "Service cannot be kept with its volume",
+                    service,
+                    "mounts a declared volume, but its list of constraints is sensitive or unknown as a whole.",
+                    "Write the list out, with such values inside it.");
+        }
+        if (volumes.stream()
+                        .map(volume -> LocalVolumeSpec.of(volume.spec()).hostAddress())
+                        .distinct()
+                        .count()
+                > 1) {
+            error(
+                    "Volumes are on different hosts",
+                    service,
+                    "mounts "
+                            + volumes.stream()
+                                    .map(volume -> volume.address() + " on "
+                                            + LocalVolumeSpec.of(volume.spec())
+                                                    .hostAddress()
+                                                    .label())
+                                    .collect(Collectors.joining(" and "))
+                            + ", but a task runs on one host.",
+                    "Give these volumes the same host.");
+        }
+        for (ServiceSpec.Mount mount : fields.mounts()) {
+            if (mount.source().filter(name -> byName.containsKey(name)).isPresent()
+                    && !(Set.of("", "local").contains(mount.volume().driver())
+                            && mount.volume().options().isEmpty())) {
+                error(
+                        "Declared volume has a driver",
+                        service,
+                        "mounts " + mount.source().get()
+                                + " with a driver or options, but only a plain local volume can be declared.",
+                        "Remove the volume block, or the mount's driver and options.");
+            }
+        }
+        // While a backup has stopped the service, its new tasks fail.
+        for (Resource volume : volumes) {
+            Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
+            boolean limited = !fields.restartCondition().orElse("any").equals("any")
+                    || Values.longOf(Values.entriesOf(service.spec(), "restart"), "max_attempts")
+                                    .orElse(0L)
+                            > 0;
+            if (backup != null
+                    && BackupSpec.of(backup.spec()).stop()
+                    && limited
+                    && !fields.mode().isJob()) {
+                error(
+                        "Service would not return after a backup",
+                        service,
+                        "limits its restarts, but the backup of " + volume.address() + " stops it.",
+                        "Use the restart condition \"any\" without max_attempts, or remove stop.");
+            }
+        }
+    }
+
+    private static Resource dependingOn(Resource resource, Entries spec, List<Address> others) {
+        SortedSet<Address> dependencies = new TreeSet<>(resource.dependencies());
+        dependencies.addAll(others);
+        return new Resource(resource.address(), spec, dependencies, resource.location());
+    }
+
+    private void error(String summary, Resource resource, String predicate, String hint) {
+        diagnostics.add(Diagnostic.error(summary, resource.address() + " (" + resource.location() + ") " + predicate)
+                .withHint(hint));
+    }
+}

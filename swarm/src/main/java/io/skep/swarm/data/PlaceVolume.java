@@ -1,0 +1,90 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * Makes a host the one that has a declared volume, and the volumes that share a service with it. Creates the volume, takes over
+ * an existing one, moves it, or only opens its gate, as the hosts require when the step runs.
+ *
+ * @param spec the fields of {@link Fields}
+ */
+public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
+
+    private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
+
+    /**
+     * @param volumes the name of each volume, by address
+     * @param from the name of the host that the plan expects the data on; empty if nothing moves
+     * @param parked whether the services stay down, because the host only keeps the data for a while
+     * @param unawaited the names of services that may not come up before their own update
+     */
+    record Fields(SortedMap<String, String> volumes, String from, boolean parked, List<String> unawaited) {}
+
+    static PlaceVolume of(Address address, Address host, Fields fields) {
+        return new PlaceVolume(
+                address,
+                host,
+                Entries.NONE
+                        .with("volumes", Values.textEntries(fields.volumes()))
+                        .with("from", Values.text(fields.from()))
+                        .with("parked", Values.bool(fields.parked()))
+                        .with("unawaited", Values.texts(fields.unawaited())));
+    }
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        Fields fields = READER.read(spec);
+        String volumes = Wording.plural(fields.volumes().size(), "volume") + " "
+                + String.join(", ", fields.volumes().values());
+        return fields.from().isEmpty()
+                ? "Provide " + volumes + " on " + host.label()
+                : "Move " + volumes + " from " + fields.from() + " to " + host.label();
+    }
+
+    @Override
+    public boolean isDisruptive() {
+        return !READER.read(spec).from().isEmpty();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Fields fields = READER.read(spec);
+        List<VolumeLocation> locations = new ArrayList<>();
+        for (Map.Entry<String, String> entry : fields.volumes().entrySet()) {
+            Address volume = Address.parse(entry.getKey());
+            VolumeLocation location =
+                    VolumeLocation.find(context, volume, entry.getValue(), host).requireKnown(entry.getValue());
+            if (location.newest().isPresent()) {
+                locations.add(location);
+            } else if (VolumeOutputs.of(context.outputs(volume)).generation() > 0) {
+                throw new RemoteException("no host has the data of volume " + entry.getValue() + " any more", false)
+                        .advising(NextStep.skep("plan"));
+            } else if (volume.equals(address)) {
+                new VolumeGate(context, List.of(entry.getValue()), 0)
+                        .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
+            }
+        }
+        if (!locations.isEmpty()) {
+            new VolumeMove(context, locations, host).run(!fields.parked(), fields.unawaited());
+        }
+        VolumeCopy copy = VolumeCopy.on(context, host, fields.volumes().getOrDefault(address.toString(), ""));
+        return VolumeOutputs.toStored(context, copy, copy.read(context).generation());
+    }
+}

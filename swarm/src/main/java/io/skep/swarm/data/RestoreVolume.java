@@ -1,0 +1,117 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Restores a snapshot beside a volume, and only then stops the services and puts it in the volume's place. What the volume held is
+ * kept as an old copy.
+ *
+ * @param backup the spec of the volume's backups
+ * @param snapshot a snapshot's ID, or {@code latest}
+ * @param purpose {@link #LOST}, {@link #IN_PLACE}, or the name of a new volume that gets the data instead
+ */
+public record RestoreVolume(Address address, Address host, Entries backup, String snapshot, String purpose)
+        implements Step {
+
+    /** Restores only if no host has the data. Neither this nor {@link #IN_PLACE} is a valid name for a volume. */
+    static final String LOST = "(lost)";
+
+    public static final String IN_PLACE = "(in place)";
+
+    /** A field beside those of the backups: the names of services that may not come up before their own update. */
+    static final String UNAWAITED = "unawaited";
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Restore " + (snapshot.equals(Snapshot.LATEST) ? "the newest snapshot" : "snapshot " + snapshot)
+                + " of volume " + BackupSpec.of(backup).volume() + (isDrill() ? " as " + purpose : "") + " on "
+                + host.label();
+    }
+
+    private boolean isDrill() {
+        return !purpose.equals(LOST) && !purpose.equals(IN_PLACE);
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        String name = BackupSpec.of(backup).volume();
+        VolumeCopy copy = VolumeCopy.on(context, host, isDrill() ? purpose : name);
+        if (isDrill()) {
+            VolumeCopy.Answer existing = copy.read(context);
+            if (existing.has("driver") || existing.generation() > 0) {
+                throw new UserError(
+                        host.label() + " already has a volume named " + purpose,
+                        NextStep.manual("Choose another name."));
+            }
+            download(context, copy);
+            copy.run(context, "publish");
+            return Entries.NONE;
+        }
+        VolumeLocation location = VolumeLocation.find(context, address, name, host);
+        if (purpose.equals(LOST) && location.newest().isPresent()) {
+            context.progress("volume " + name + " has its data, so nothing is restored");
+            new VolumeMove(context, List.of(location), host).run(true, unawaited());
+        } else {
+            replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
+        }
+        return VolumeOutputs.toStored(context, copy, copy.read(context).generation());
+    }
+
+    private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
+            throws RemoteException, InterruptedException {
+        VolumeGate gate = new VolumeGate(
+                context,
+                List.of(copy.name()),
+                Math.max(
+                        location.generation(),
+                        VolumeOutputs.of(context.outputs(address)).generation()));
+        gate.requireNoOtherUsers(copy, copy.measure(context));
+        download(context, copy);
+        gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
+                .distinct()
+                .toList());
+        copy.run(context, "commit", gate.nextGeneration());
+        gate.label(Optional.of(host), List.of(copy.name()));
+        VolumeMove.retire(context, location, host);
+        gate.await(
+                gate.services().stream()
+                        .filter(service -> !unawaited().contains(service.name()))
+                        .toList(),
+                host);
+    }
+
+    private List<String> unawaited() {
+        return Values.textsOf(backup, UNAWAITED);
+    }
+
+    private void download(ApplyContext context, VolumeCopy copy) throws RemoteException, InterruptedException {
+        BackupSpec spec = BackupSpec.of(context.resolve(backup));
+        byte[] exports = spec.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8);
+        try {
+            copy.run(
+                    context,
+                    copy.command("restore", List.of(spec.volume(), snapshot)).withInput(exports),
+                    _ -> {});
+        } catch (RemoteException failure) {
+            copy.run(context, "close");
+            throw failure.advising(NextStep.skep("volume", "snapshots", spec.volume()));
+        }
+    }
+}

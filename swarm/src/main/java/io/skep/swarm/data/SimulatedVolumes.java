@@ -1,0 +1,160 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Answers the actions of {@code volume.sh} as a simulated host. A volume's data is the one file {@link #dataFile}, which no task
+ * writes. A restic repository is not simulated, so it has no snapshots.
+ *
+ * @param files the host's files
+ * @param peers returns the files of the host at an address, if it can be reached
+ */
+public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peers) {
+
+    private static final long FREE_BYTES = 50_000_000_000L;
+    private static final String ROOT = "/var/lib/docker/volumes/";
+
+    /** The files of a simulated host. */
+    public interface Disk {
+        Optional<String> read(String path);
+
+        /** Writes a file, or deletes it if the content is empty. */
+        void write(String path, Optional<String> content);
+
+        List<String> pathsStartingWith(String prefix);
+
+        boolean isFull();
+    }
+
+    /** Returns the path of a volume's data. The file exists if the volume does. */
+    public static String dataFile(String name) {
+        return ROOT + name + "/_data/data";
+    }
+
+    private static String marker(String name) {
+        return ROOT + name + "/skep-copy";
+    }
+
+    /** Returns empty for any other command. */
+    public Optional<CommandResult> respond(Command command) {
+        int start = command.line().lastIndexOf("' " + VolumeCopy.MARKER + " ");
+        if (start < 0) {
+            return Optional.empty();
+        }
+        List<String> words = List.of(command.line().substring(start + 2).split(" ", -1));
+        String action = words.get(1);
+        if (files.isFull() && Set.of("receive", "restore", "retire").contains(action)) {
+            return Optional.of(new CommandResult(1, "", "No space left on device\n"));
+        } else if (action.equals("restore")) {
+            return Optional.of(new CommandResult(1, "", "a simulated host has no snapshots\n"));
+        }
+        return Optional.of(new CommandResult(0, answer(action, words.get(3), words.subList(4, words.size())), ""));
+    }
+
+    private String answer(String action, String name, List<String> arguments) {
+        String incoming = dataFile(name + ".incoming");
+        String run = "/run/skep-volumes/" + name;
+        switch (action) {
+            case "read", "measure" -> {
+                return describe(name, action.equals("measure"));
+            }
+            case "mark" -> {
+                files.write(dataFile(name), files.read(dataFile(name)).or(() -> Optional.of("")));
+                files.write(marker(name), Optional.of(arguments.getFirst()));
+            }
+            case "receive" -> {
+                files.write(incoming, Optional.of(""));
+                return "=host_key simulated\n";
+            }
+            case "connect" -> {
+                files.write(run + "/connect", Optional.of(arguments.get(1)));
+                return "=direct \n";
+            }
+            case "send" -> {
+                return send(
+                        name, arguments.getFirst(), files.read(run + "/connect").flatMap(peers));
+            }
+            case "commit" -> {
+                String old = retire(name);
+                files.write(dataFile(name), files.read(incoming));
+                files.write(run + "/committed", files.read(incoming));
+                files.write(marker(name), Optional.of(arguments.getFirst()));
+                files.write(incoming, Optional.empty());
+                return old;
+            }
+            case "written" -> {
+                return files.read(run + "/committed").equals(files.read(dataFile(name))) ? "" : "=written \n";
+            }
+            case "close" -> files.write(incoming, Optional.empty());
+            case "retire" -> {
+                return retire(name);
+            }
+            case "erase" -> {
+                files.write(incoming, Optional.empty());
+                files.read(marker(name)).ifPresent(_ -> remove(name));
+            }
+            case "snapshots" -> {
+                return "[]";
+            }
+            case "key", "flush", "stop" -> {}
+            default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
+        }
+        return "";
+    }
+
+    private String describe(String name, boolean measure) {
+        Optional<String> data = files.read(dataFile(name));
+        String answer = files.read(marker(name))
+                .map(generation -> "=generation " + generation + "\n")
+                .orElseGet(() -> data.map(text -> "=driver local\n" + (text.isEmpty() ? "" : "=unmarked \n"))
+                        .orElse(""));
+        return !measure
+                ? answer
+                : answer + "=size " + data.orElse("").length() + "\n=free " + (files.isFull() ? 0 : FREE_BYTES) + "\n"
+                        + files.pathsStartingWith(ROOT + name + ".old-").stream()
+                                .map(path -> "=old " + path.substring(ROOT.length(), path.indexOf('/', ROOT.length()))
+                                        + " " + files.read(path).orElse("").length() + "\n")
+                                .collect(Collectors.joining());
+    }
+
+    private String send(String name, String pass, Optional<Disk> target) {
+        String incoming = dataFile(name + ".incoming");
+        if (target.isEmpty()
+                || target.get().read(incoming).isEmpty()
+                || target.get().isFull()) {
+            return "=status 11\n=log "
+                    + (target.filter(Disk::isFull).isPresent()
+                            ? "No space left on device"
+                            : "the connection was closed")
+                    + "\n";
+        } else if (!pass.equals("verify")) {
+            target.get().write(incoming, files.read(dataFile(name)));
+        }
+        return target.get().read(incoming).equals(files.read(dataFile(name)))
+                ? "=status 0\n"
+                : "=status 1\n=log data\n";
+    }
+
+    private String retire(String name) {
+        Optional<String> data = files.read(dataFile(name));
+        if (files.read(marker(name)).isEmpty() && data.orElse("").isEmpty()) {
+            return "";
+        }
+        String old =
+                name + ".old-" + (files.pathsStartingWith(ROOT + name + ".old-").size() + 1);
+        files.write(dataFile(old), data);
+        remove(name);
+        return "=old " + old + "\n";
+    }
+
+    private void remove(String name) {
+        files.write(marker(name), Optional.empty());
+        files.write(dataFile(name), Optional.empty());
+    }
+}

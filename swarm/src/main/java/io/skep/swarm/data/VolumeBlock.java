@@ -1,0 +1,137 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ClusterBlock;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import io.skep.swarm.volume.VolumeSpec;
+import io.skep.swarm.volume.VolumeType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The {@code volume} block. With a {@code host} it declares a local volume and its backups, and with a {@code driver} a cluster volume. */
+public final class VolumeBlock implements BlockType {
+
+    private static final Set<String> LOCAL_FIELDS = Set.of(Kinds.HOST, "name", Kinds.BACKUP);
+
+    private final ClusterBlock cluster =
+            new ClusterBlock(new VolumeType(), _ -> List.of(), _ -> {}, VolumeSpec::normalize);
+
+    @Override
+    public String name() {
+        return Kinds.VOLUME;
+    }
+
+    @Override
+    public boolean hasLabel() {
+        return true;
+    }
+
+    @Override
+    public Schema schema() {
+        return cluster.schema();
+    }
+
+    @Override
+    public List<String> outputs() {
+        return cluster.outputs();
+    }
+
+    @Override
+    public Set<String> kinds() {
+        return Set.of(Kinds.VOLUME, Kinds.BACKUP);
+    }
+
+    @Override
+    public List<List<String>> specPaths(String kind, List<String> path) {
+        boolean ofBackup = path.getFirst().equals("." + Kinds.BACKUP);
+        return ofBackup != kind.equals(Kinds.BACKUP) ? List.of() : List.of(path.subList(ofBackup ? 1 : 0, path.size()));
+    }
+
+    @Override
+    public List<Resource> resources(EvaluatedBlock block) {
+        boolean local = block.body().entries().containsKey(Kinds.HOST);
+        if (!local && !block.body().entries().containsKey("driver")) {
+            block.diagnostics()
+                    .error(
+                            "Missing required argument",
+                            block.address() + " needs \"host\" for a local volume, or \"driver\" for a cluster volume.",
+                            block.range());
+        }
+        for (String field : block.body().entries().keySet()) {
+            if (block.sourceRanges().containsKey(field) && LOCAL_FIELDS.contains(field) != local) {
+                invalid(
+                        block,
+                        field,
+                        "\"" + field + "\" is only for a "
+                                + (local
+                                        ? "cluster volume, which has no \"host\"."
+                                        : "local volume, which has a \"host\"."));
+            }
+        }
+        return local ? localResources(block) : cluster.resources(block);
+    }
+
+    private static List<Resource> localResources(EvaluatedBlock block) {
+        Entries spec = Entries.NONE
+                .with(Kinds.HOST, block.body().get(Kinds.HOST))
+                .with(
+                        "name",
+                        block.body()
+                                .entries()
+                                .getOrDefault("name", Values.text(ObjectNames.dockerName(block.address()))))
+                .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue());
+        for (String field : List.of(Kinds.HOST, "name")) {
+            if (!(spec.get(field) instanceof Value.Text)) {
+                invalid(block, field, "\"" + field + "\" cannot be sensitive or unknown until apply.");
+                return List.of();
+            }
+        }
+        LocalVolumeSpec volume = LocalVolumeSpec.of(spec);
+        if (!volume.name().matches("[A-Za-z0-9][\\w.-]+") || volume.name().matches(".*\\.(incoming|backup).*")) {
+            invalid(
+                    block,
+                    "name",
+                    "A volume's name has at least two characters, starts with a letter or digit, and contains neither"
+                            + " \".incoming\" nor \".backup\". Set \"name\".");
+        }
+        Address host = volume.hostAddress();
+        SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
+        dependencies.addAll(List.of(host, host.engine(), host.node(), Cluster.ADDRESS));
+        List<Resource> resources = new ArrayList<>(List.of(
+                new Resource(block.address(), spec, dependencies, block.range().toString())));
+        if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
+            BackupSpec.problems(backup)
+                    .forEach((field, problem) ->
+                            ClusterBlock.error(block, Kinds.BACKUP + "." + field, "Invalid backup", problem));
+            SortedSet<Address> needed = new TreeSet<>(block.dependencies());
+            needed.addAll(List.of(host, block.address()));
+            resources.add(new Resource(
+                    block.address().as(Kinds.BACKUP),
+                    backup.with(Kinds.HOST, spec.get(Kinds.HOST)).with(Kinds.VOLUME, spec.get("name")),
+                    needed,
+                    block.sourceRanges()
+                            .getOrDefault(Kinds.BACKUP, block.range())
+                            .toString()));
+        }
+        return resources;
+    }
+
+    private static void invalid(EvaluatedBlock block, String field, String detail) {
+        ClusterBlock.error(block, field, "Invalid volume", detail);
+    }
+}

@@ -1,0 +1,239 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Refuses a plan that would lose a declared volume's data or start a service without it, and says what a restore costs. */
+public final class VolumeChecks implements PlanCheck {
+
+    @Override
+    public Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
+            throws InterruptedException {
+        return VolumeSurvey.read(context, scope, changes);
+    }
+
+    @Override
+    public Entries forecast(PlanContext context) {
+        return VolumeImpact.forecast(context);
+    }
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        List<Diagnostic> found = new ArrayList<>();
+        if (context.addresses(Kinds.VOLUME).isEmpty()) {
+            return found;
+        }
+        SortedMap<Address, LocalVolumeSpec> desired = LocalVolumeSpec.desired(context);
+        for (Address volume : context.addresses(Kinds.VOLUME)) {
+            Optional<LocalVolumeSpec> before = LocalVolumeSpec.before(context, volume);
+            Change change = context.change(volume);
+            if (change instanceof Change.Delete) {
+                before.ifPresent(spec -> checkRemoval(context, volume, spec, desired, found));
+            } else if (desired.containsKey(volume) && !(change instanceof Change.Replace)) {
+                checkKept(context, volume, before, Objects.requireNonNull(desired.get(volume)), found);
+            }
+        }
+        VolumeRoutes routes = new VolumeRoutes(context);
+        routes.groups().forEach(group -> checkRoute(context, routes, group, found));
+        context.desiredAddresses(Kinds.SERVICE).forEach(service -> checkService(context, service, desired, found));
+        return found;
+    }
+
+    private static void checkRemoval(
+            PlanContext context,
+            Address volume,
+            LocalVolumeSpec before,
+            Map<Address, LocalVolumeSpec> desired,
+            List<Diagnostic> found) {
+        Optional<Address> successor = desired.entrySet().stream()
+                .filter(other -> other.getValue().name().equals(before.name()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        if (successor.isPresent()) {
+            found.add(error(
+                    "Volume has a new address",
+                    "This plan would erase " + volume + ", whose name " + successor.get() + " has too.",
+                    "To keep the data, add the block moved { from = " + volume + "  to = " + successor.get() + " }."));
+            return;
+        }
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+            if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
+                    .contains(before.name())) {
+                found.add(error(
+                        "Volume is still in use",
+                        "This plan would erase " + volume + ", but " + context.describe(service)
+                                + " still mounts it, and would start without its data.",
+                        "Remove the mount too. To keep the data, add the block removed { from = " + volume
+                                + "  lifecycle { destroy = false } }."));
+            }
+        }
+    }
+
+    private static void checkKept(
+            PlanContext context,
+            Address volume,
+            Optional<LocalVolumeSpec> observed,
+            LocalVolumeSpec after,
+            List<Diagnostic> found) {
+        boolean changes = !(context.change(volume) instanceof Change.NoOp);
+        if (observed.isEmpty() || observed.get().status() == Status.UNDECLARED) {
+            checkOtherHosts(context, volume, after, observed.isPresent(), found);
+            return;
+        }
+        LocalVolumeSpec before = observed.get();
+        String holder = before.hostAddress().label();
+        if (!before.name().equals(after.name())) {
+            found.add(error(
+                    "Volume cannot be renamed",
+                    context.describe(volume) + " is named " + before.name() + " in Docker, and would be named "
+                            + after.name() + ".",
+                    "Set name = \"" + before.name() + "\" in its block."));
+        } else if (VolumeRoutes.isLost(context, volume)) {
+            if (changes) {
+                found.add(describeLoss(context, volume));
+            }
+        } else if (VolumeRoutes.leaves(context, before.hostAddress()) && before.status() == Status.UNREACHABLE) {
+            found.add(error(
+                    "Volume's host does not respond",
+                    "This plan removes or replaces " + holder + ", but the data of " + volume
+                            + " cannot be moved off it.",
+                    "Bring " + holder
+                            + " back online. If it is lost for good, delete its machine, or remove it from the topology and use"
+                            + " -forget-unreachable. The plan then offers the newest backup."));
+        } else if (VolumeRoutes.leaves(context, before.hostAddress()) && !changes) {
+            found.add(error(
+                    "Volume would be lost with its host",
+                    "This plan removes or replaces " + holder + ", but leaves out " + volume + ", whose data is there.",
+                    "Add -target=" + Command.quote(volume.toString()) + ", or plan without -target and -exclude."));
+        } else if (before.status() == Status.OUTDATED) {
+            found.add(Diagnostic.warning(
+                    "Volume returns to an earlier copy",
+                    "The host to which " + volume + " was last moved is gone. This plan uses the copy on " + holder
+                            + ", which lacks what was written since that move."));
+        }
+    }
+
+    /** A volume that was not declared may have data on any node on which its service has run. */
+    private static void checkOtherHosts(
+            PlanContext context, Address volume, LocalVolumeSpec after, boolean exists, List<Diagnostic> found) {
+        VolumeSurvey.of(context).of(after.name()).forEach((host, answer) -> {
+            if (!host.equals(after.hostAddress())
+                    && (answer.has("user") || (!exists && (answer.has("unmarked") || answer.generation() > 0)))) {
+                found.add(error(
+                        "Volume has data on another host",
+                        context.describe(volume) + " is declared on "
+                                + after.hostAddress().label() + ", but " + host.label()
+                                + (answer.has("user") ? " runs a container with a" : " has a") + " volume named "
+                                + after.name() + ".",
+                        "To keep that data, set host = " + host
+                                + " and apply, and then change the host. Otherwise stop what uses that volume,"
+                                + " and remove it with `docker volume rm`."));
+            }
+        });
+    }
+
+    private static Diagnostic describeLoss(PlanContext context, Address volume) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        String loss = "No host has the data of " + context.describe(volume) + " any more";
+        boolean hasBackups = context.spec(volume.as(Kinds.BACKUP)).isPresent();
+        if (!hasBackups || List.of().equals(survey.snapshots().get(volume))) {
+            return Diagnostic.error(
+                            "Volume is lost",
+                            loss
+                                    + (hasBackups
+                                            ? ", and its repository has no snapshot of it."
+                                            : ", and it has no backup block."))
+                    .with(
+                            NextStep.manual("Unless the host can be brought back, start with an empty volume."),
+                            NextStep.skep("apply", "-replace=" + volume));
+        }
+        String snapshot = survey.newestSnapshot(volume)
+                .map(newest -> newest.describe(survey.time()))
+                .orElseGet(() -> "the newest snapshot, whose age is not known ("
+                        + survey.failures().getOrDefault(volume, "the repository was not read") + ")");
+        return Diagnostic.warning(
+                        "Volume is restored from a backup",
+                        loss + ". This plan restores " + snapshot + ". Later writes are lost.")
+                .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
+                        + ".");
+    }
+
+    private static void checkRoute(
+            PlanContext context, VolumeRoutes routes, VolumeRoutes.Group group, List<Diagnostic> found) {
+        Address first = group.volumes().firstKey();
+        if (group.legs().isEmpty()) {
+            found.add(error(
+                    "Volume has no host to wait on",
+                    "This plan replaces " + routes.holderOf(first).label() + ", and no other node can keep the data of "
+                            + context.describe(first) + " meanwhile.",
+                    "Add another host with a swarm block. To give up the data, use -replace="
+                            + Command.quote(first.toString()) + "."));
+        }
+        group.legs().stream()
+                .filter(VolumeRoutes.Leg::moves)
+                .forEach(leg -> routes.obstacle(group, leg)
+                        .ifPresent(obstacle -> found.add(error(
+                                "Volume cannot be moved",
+                                context.describe(first) + " cannot go to "
+                                        + leg.to().label() + ": " + obstacle + ".",
+                                "Free the space, or remove that volume with `docker volume rm`."))));
+        if (group.legs().stream().anyMatch(VolumeRoutes.Leg::moves)) {
+            List<String> services = context.addresses(Kinds.SERVICE).stream()
+                    .map(ObjectNames::dockerName)
+                    .toList();
+            group.volumes()
+                    .forEach((volume, spec) -> VolumeSurvey.of(context)
+                            .on(routes.holderOf(volume), spec.name())
+                            .map(answer -> answer.usersOtherThan(services))
+                            .filter(others -> !others.isEmpty())
+                            .ifPresent(others -> found.add(error(
+                                    "Volume cannot be moved",
+                                    context.describe(volume) + " is in use by " + Wording.list(others, 3)
+                                            + ", which skep does not manage.",
+                                    "Stop that container, or remove its service."))));
+        }
+    }
+
+    private static void checkService(
+            PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
+        ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
+        List<String> mounted = LocalVolumeSpec.mountedBy(service);
+        desired.forEach((volume, spec) -> {
+            // A service that a partial plan leaves out gets its constraint later.
+            boolean planned = !(context.change(address) instanceof Change.NoOp)
+                    || context.lifecycle(address).ignores("constraints");
+            if (planned
+                    && mounted.contains(spec.name())
+                    && !service.constraints().contains(LocalVolumeSpec.constraint(spec.name()))) {
+                found.add(error(
+                        "Service cannot be kept with its volume",
+                        context.describe(address) + " mounts " + volume
+                                + ", but skep cannot add the constraint that keeps it on the volume's host.",
+                        "Write the source as " + volume + ".name, and do not name constraints in ignore_changes."));
+            }
+        });
+    }
+
+    private static Diagnostic error(String summary, String detail, String hint) {
+        return Diagnostic.error(summary, detail).withHint(hint);
+    }
+}

@@ -1,0 +1,195 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.manager.HostEngines;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The place of a volume on one host, whether or not it has data. Runs the actions of {@code volume.sh} there.
+ *
+ * @param root the engine's data root
+ */
+public record VolumeCopy(Address host, String root, String name) {
+
+    /** The shell's name, by which a process list and a simulated host recognize the script. */
+    static final String MARKER = "skep-volume";
+
+    private static final String SCRIPT = script();
+    private static final Duration COPY_TIMEOUT = Duration.ofDays(7);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
+
+    /** What an action printed, by name. */
+    public record Answer(Map<String, List<String>> values) {
+
+        static Answer of(Stream<String> lines) {
+            return new Answer(lines.filter(line -> line.matches("=[a-z_]+ .*"))
+                    .map(line -> line.substring(1).split(" ", 2))
+                    .collect(Collectors.groupingBy(
+                            pair -> pair[0], Collectors.mapping(pair -> pair[1], Collectors.toList()))));
+        }
+
+        List<String> all(String key) {
+            return values.getOrDefault(key, List.of());
+        }
+
+        boolean has(String key) {
+            return values.containsKey(key);
+        }
+
+        long number(String key) {
+            return all(key).stream()
+                    .filter(text -> text.matches("\\d{1,18}"))
+                    .mapToLong(Long::parseLong)
+                    .max()
+                    .orElse(0);
+        }
+
+        /** Returns the generation of the host's complete copy, or 0 if it has none. A later copy has a higher one. */
+        public long generation() {
+            return number("generation");
+        }
+
+        /** Returns the bytes that the volume takes, if it was measured. */
+        public long size() {
+            return number("size");
+        }
+
+        /** Returns the size of each old copy by its name in Docker, if the volume was measured. */
+        public SortedMap<String, Long> oldCopies() {
+            SortedMap<String, Long> sizes = new TreeMap<>();
+            all("old").stream()
+                    .map(line -> line.split(" ", 2))
+                    .forEach(pair -> sizes.put(pair[0], Long.valueOf(pair[1])));
+            return sizes;
+        }
+
+        /** Returns the driver of a volume of this name that is not a plain local one. */
+        Optional<String> otherDriver() {
+            return all("driver").stream()
+                    .filter(driver -> !driver.equals("local"))
+                    .findFirst();
+        }
+
+        /** Returns whether a volume that skep has not taken over is in the way of a copy. */
+        boolean isOccupied() {
+            return has("unmarked") || otherDriver().isPresent();
+        }
+
+        /** Returns the running containers that mount the volume and are not tasks of these services. */
+        List<String> usersOtherThan(Collection<String> services) {
+            return all("user").stream()
+                    .map(line -> line.split(" ", 2))
+                    .filter(pair -> !services.contains(pair[1]))
+                    .map(pair -> pair[0])
+                    .toList();
+        }
+    }
+
+    public static VolumeCopy on(ReadContext context, Address host, String name)
+            throws RemoteException, InterruptedException {
+        return new VolumeCopy(host, HostEngines.dataRoot(context, host), name);
+    }
+
+    Answer read(ReadContext context) throws RemoteException, InterruptedException {
+        return Answer.of(query(context, "read", "").lines());
+    }
+
+    /** Also reads the sizes, which takes a while if there are many files. */
+    public Answer measure(ReadContext context) throws RemoteException, InterruptedException {
+        return Answer.of(query(context, "measure", "").lines());
+    }
+
+    String query(ReadContext context, String action, String input, String... arguments)
+            throws RemoteException, InterruptedException {
+        Command command =
+                Command.readOnly(words(action, List.of(arguments))).withInput(input.getBytes(StandardCharsets.UTF_8));
+        CommandResult result = context.connectReadOnly(host).query(command.withTimeout(READ_TIMEOUT));
+        requireSuccess(result.exitCode(), result.stderr().lines().toList());
+        return result.stdout();
+    }
+
+    Answer run(ApplyContext context, String action, Object... arguments) throws RemoteException, InterruptedException {
+        return run(
+                context,
+                command(action, Stream.of(arguments).map(Object::toString).toList()),
+                _ -> {});
+    }
+
+    /** Runs a command of the script. Its messages are shown as progress, and its answers go to the listener as they come. */
+    Answer run(ApplyContext context, Command command, Consumer<Answer> listener)
+            throws RemoteException, InterruptedException {
+        List<String> answers = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
+        int status = context.connect(host)
+                .run(
+                        command,
+                        line -> {
+                            answers.add(line);
+                            listener.accept(Answer.of(Stream.of(line)));
+                        },
+                        line -> {
+                            if (!line.isBlank()) {
+                                messages.add(line);
+                                context.progress(line);
+                            }
+                        });
+        requireSuccess(status, messages);
+        Answer answer = Answer.of(answers.stream());
+        for (String old : answer.all("old")) {
+            context.progress("note: " + host.label() + " keeps its old copy as the volume " + old
+                    + ". To remove it, run: skep ssh " + Command.quote(host.toString()) + " -- sudo docker volume rm "
+                    + old);
+        }
+        return answer;
+    }
+
+    Command command(String action, List<String> arguments) {
+        return Command.mutating(words(action, arguments)).withTimeout(COPY_TIMEOUT);
+    }
+
+    private String[] words(String action, List<String> arguments) {
+        return Stream.concat(Stream.of("sh", "-c", SCRIPT, MARKER, action, root, name), arguments.stream())
+                .toArray(String[]::new);
+    }
+
+    private void requireSuccess(int status, List<String> messages) throws RemoteException {
+        if (status != 0) {
+            String reason = String.join("; ", messages.subList(Math.max(0, messages.size() - 3), messages.size()));
+            throw new RemoteException(
+                    this + ": " + (reason.isBlank() ? "a command exited with " + status : reason), false);
+        }
+    }
+
+    private static String script() {
+        try (InputStream in = Objects.requireNonNull(VolumeCopy.class.getResourceAsStream("volume.sh"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^ *(#.*\n)?", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "volume " + name + " on " + host.label();
+    }
+}

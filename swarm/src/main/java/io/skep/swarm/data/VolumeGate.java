@@ -1,0 +1,236 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.UpdateService;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.spec.ServiceDocument;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Stops and starts the services of some volumes, by moving the node labels that they are {@linkplain LocalVolumeSpec constrained to}. */
+final class VolumeGate {
+
+    private static final Duration STOP_MARGIN = Duration.ofSeconds(30);
+
+    private final ApplyContext context;
+    private final List<String> names;
+    private final List<SwarmService> services;
+    private long generation;
+
+    /** @param generation the highest generation that any copy of these volumes is known to have */
+    VolumeGate(ApplyContext context, List<String> names, long generation) throws RemoteException, InterruptedException {
+        this.context = context;
+        this.names = names;
+        this.generation = generation;
+        this.services = Managers.execute(context, SwarmService::list).stream()
+                .filter(service -> mounted(service)
+                        .anyMatch(name -> ServiceType.isManaged(context, service)
+                                || constraints(service.spec()).contains(LocalVolumeSpec.constraint(name))))
+                .toList();
+    }
+
+    /** Returns the hosts whose nodes have a volume's gate. */
+    static SortedSet<Address> holders(ReadContext context, String name) throws RemoteException, InterruptedException {
+        return nodes(context).stream()
+                .filter(node -> node.labels().has(LocalVolumeSpec.gate(name)))
+                .flatMap(node -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, node.id()).stream())
+                .map(Address::host)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<NodeView> nodes(ReadContext context) throws RemoteException, InterruptedException {
+        if (context instanceof ApplyContext step && !Managers.hasNoSwarm(step)) {
+            return Managers.execute(step, EngineApi::nodes);
+        }
+        Optional<Managers.SearchResult.Reached> known = Managers.remembered(context);
+        return switch (known.isPresent() ? known.get() : Managers.findForRefresh(context)) {
+            case Managers.SearchResult.NoSwarm() -> List.of();
+            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
+            case Managers.SearchResult.Reached manager -> manager.engine().nodes();
+        };
+    }
+
+    private Stream<String> mounted(SwarmService service) {
+        return service.spec()
+                .at("/TaskTemplate/ContainerSpec/Mounts")
+                .valueStream()
+                .filter(mount -> mount.path("Type").asString("").equals("volume"))
+                .map(mount -> mount.path("Source").asString(""))
+                .filter(names::contains);
+    }
+
+    private static List<String> constraints(JsonNode spec) {
+        return ObservedValues.texts(spec.at("/TaskTemplate/Placement/Constraints"));
+    }
+
+    List<SwarmService> services() {
+        return services;
+    }
+
+    /** Returns the services that have a running task. */
+    List<SwarmService> running() throws RemoteException, InterruptedException {
+        List<SwarmService> running = new ArrayList<>();
+        for (SwarmService service : services) {
+            if (Managers.execute(context, manager -> SwarmTask.ofService(manager, service.id())).stream()
+                    .anyMatch(SwarmTask::runsAsDesired)) {
+                running.add(service);
+            }
+        }
+        return running;
+    }
+
+    /** Returns whether the services would be parted from no other data on another node. */
+    boolean hasOnlyDeclaredData() {
+        return services.stream()
+                .allMatch(service ->
+                        names.containsAll(LocalVolumes.of(service.spec()).names()));
+    }
+
+    /** Fails if a container that closing the gate would not stop has the volume open. */
+    void requireNoOtherUsers(VolumeCopy copy, VolumeCopy.Answer measured) throws RemoteException {
+        List<String> others = measured.usersOtherThan(
+                services.stream().map(SwarmService::name).toList());
+        if (!others.isEmpty()) {
+            throw new RemoteException(
+                            copy + " is in use by " + Wording.list(others, 3) + ", which skep does not manage", false)
+                    .advising(NextStep.manual("Stop that container, or remove its service."));
+        }
+    }
+
+    /** Returns a generation above every earlier one. The time keeps it above those of hosts that cannot be asked. */
+    long nextGeneration() {
+        generation = Math.max(generation + 1, context.now().getEpochSecond());
+        return generation;
+    }
+
+    /**
+     * Stops the tasks, and waits until no container uses these copies. The forced update queues new tasks, whatever the restart
+     * policy and without its delay.
+     */
+    void close(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
+        label(Optional.empty(), names);
+        Duration grace = Duration.ofSeconds(10);
+        for (SwarmService service : services) {
+            Duration own = Duration.ofNanos(service.spec()
+                    .at("/TaskTemplate/ContainerSpec/StopGracePeriod")
+                    .asLong(0));
+            grace = Collections.max(List.of(grace, own));
+            if (!service.mode().isJob()) {
+                Managers.execute(
+                        context,
+                        manager -> manager.updateSpec(
+                                ApiPath.to("/services", service.id()),
+                                ApiPath.to("/services", service.id(), "update"),
+                                spec -> requeue(service, spec)));
+            }
+        }
+        for (VolumeCopy copy : copies) {
+            copy.run(context, "stop", TimeLimits.scale(grace.plus(STOP_MARGIN)).toSeconds());
+        }
+    }
+
+    /** A service lacks the constraint if the apply that declared the volume was interrupted. */
+    private ObjectNode requeue(SwarmService service, ObjectNode spec) {
+        mounted(service)
+                .map(LocalVolumeSpec::constraint)
+                .distinct()
+                .filter(constraint -> !constraints(spec).contains(constraint))
+                .toList()
+                .forEach(constraint ->
+                        spec.withArray("/TaskTemplate/Placement/Constraints").add(constraint));
+        return UpdateService.forceUpdate(spec);
+    }
+
+    /** Makes these the newest copies, creating an empty one where there is none, and lets tasks use them. */
+    void open(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
+        for (VolumeCopy copy : copies) {
+            copy.run(context, "mark", nextGeneration());
+            label(Optional.of(copy.host()), List.of(copy.name()));
+        }
+    }
+
+    /** Gives the gates to a host's node, or to none. Every other node loses them first. */
+    void label(Optional<Address> host, List<String> volumes) throws RemoteException, InterruptedException {
+        List<String> keys = volumes.stream().map(LocalVolumeSpec::gate).toList();
+        String id =
+                host.isPresent() ? NodeDocument.requiredId(context, host.get().node()) : "";
+        Managers.execute(context, manager -> {
+            for (NodeView node : manager.nodes()) {
+                if (!node.id().equals(id) && keys.stream().anyMatch(node.labels()::has)) {
+                    manager.updateNode(node.id(), spec -> {
+                        DocumentWriter.getOrCreateObject(spec, "Labels").remove(keys);
+                        return spec;
+                    });
+                }
+            }
+            return host.isPresent()
+                    && manager.updateNode(id, spec -> {
+                        keys.forEach(key ->
+                                DocumentWriter.getOrCreateObject(spec, "Labels").put(key, "true"));
+                        return spec;
+                    });
+        });
+    }
+
+    /**
+     * Waits until these services run on a host. One that the node cannot take is left to its own update.
+     *
+     * @throws ConvergenceException if a service does not come up
+     */
+    void await(List<SwarmService> awaited, Address host) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(context, host.node());
+        for (SwarmService service : awaited) {
+            if (service.mode().isJob()) {
+                continue;
+            } else if (!Placement.of(service.spec())
+                    .isEligible(Managers.execute(context, manager -> manager.node(id)))) {
+                context.progress("service " + service.name() + " cannot run on " + host.label()
+                        + " as it is, and stays down for now");
+                continue;
+            }
+            Address address = context.findByOutput(Kinds.SERVICE, SwarmService.ID, service.id()).stream()
+                    .findFirst()
+                    .orElseGet(() -> Address.of(Kinds.SERVICE, service.name()));
+            Entries values =
+                    context.observed(address) instanceof Observed.Present present ? present.values() : Entries.NONE;
+            new ConvergeService(
+                            address,
+                            ServiceDocument.read(service.json(), Entries.NONE, Map.of(), Map.of())
+                                    .with("wait", values.get("wait")))
+                    .run(context);
+        }
+    }
+}

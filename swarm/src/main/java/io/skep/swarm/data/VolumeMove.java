@@ -1,0 +1,201 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.ConvergenceException;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.node.drain.ImagePrefetch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Brings volumes that belong together to one host, from wherever an earlier run has left each of them. Use it once. */
+final class VolumeMove {
+
+    private final ApplyContext context;
+    private final Address host;
+    private final List<VolumeLocation> locations;
+    private final List<String> names;
+    private final VolumeGate gate;
+    private final List<VolumeTransfer> transfers = new ArrayList<>();
+
+    /** Every location has a copy. */
+    VolumeMove(ApplyContext context, List<VolumeLocation> locations, Address host)
+            throws RemoteException, InterruptedException {
+        this.context = context;
+        this.host = host;
+        this.locations = locations;
+        this.names = sources().stream().map(VolumeCopy::name).toList();
+        this.gate = new VolumeGate(
+                context,
+                names,
+                locations.stream().mapToLong(VolumeLocation::generation).max().orElse(0));
+    }
+
+    private List<VolumeCopy> sources() {
+        return locations.stream()
+                .map(location -> location.newest().orElseThrow())
+                .toList();
+    }
+
+    private List<VolumeCopy> targets() {
+        return transfers.stream().map(VolumeTransfer::target).toList();
+    }
+
+    /**
+     * @param start whether the services may run on the host
+     * @param unawaited the names of services that may not come up before their own update
+     */
+    void run(boolean start, List<String> unawaited) throws RemoteException, InterruptedException {
+        boolean active = locations.stream().allMatch(VolumeLocation::isActive);
+        List<SwarmService> awaited = (active ? gate.running() : gate.services())
+                .stream().filter(service -> !unawaited.contains(service.name())).toList();
+        for (VolumeCopy source : sources()) {
+            if (!source.host().equals(host)) {
+                transfers.add(new VolumeTransfer(context, source, host, gate));
+            }
+        }
+        if (transfers.isEmpty()) {
+            if (start && !active) {
+                gate.open(sources());
+            }
+            retireSources();
+            gate.await(start && !active ? awaited : List.of(), host);
+            return;
+        }
+        // Without a gate, the data may be parked on a host that lacks the services' other data.
+        boolean mayRunAtSource = active || gate.hasOnlyDeclaredData();
+        try {
+            if (!active && mayRunAtSource) {
+                gate.open(
+                        sources().stream().filter(copy -> isMember(copy.host())).toList());
+            }
+            for (VolumeTransfer transfer : transfers) {
+                transfer.copyAhead();
+            }
+            if (start) {
+                ImagePrefetch.pullAll(context, host.node(), awaited).forEach(context::progress);
+            }
+            switchOver(start, mayRunAtSource);
+        } catch (RemoteException failure) {
+            closeTransfers();
+            throw failure;
+        }
+        closeTransfers();
+        try {
+            gate.await(start ? awaited : List.of(), host);
+        } catch (ConvergenceException failure) {
+            throw turnBack(failure, mayRunAtSource);
+        }
+        retireSources();
+    }
+
+    private boolean isMember(Address source) {
+        return NodeOutputs.stored(context, source.node()).nodeId().isPresent();
+    }
+
+    private void closeTransfers() throws InterruptedException {
+        for (VolumeTransfer transfer : transfers) {
+            transfer.close();
+        }
+    }
+
+    private void switchOver(boolean start, boolean mayRunAtSource) throws RemoteException, InterruptedException {
+        if (!gate.services().isEmpty()) {
+            context.progress("stopping "
+                    + Wording.list(
+                            gate.services().stream().map(SwarmService::name).toList(), 5) + " to copy the rest");
+        }
+        try {
+            gate.close(sources());
+            for (VolumeTransfer transfer : transfers) {
+                transfer.copyRest();
+            }
+            for (VolumeCopy target : targets()) {
+                target.run(context, "commit", gate.nextGeneration());
+            }
+        } catch (RemoteException failure) {
+            returnToSources(mayRunAtSource);
+            throw failure;
+        }
+        if (start) {
+            gate.label(Optional.of(host), names);
+        }
+    }
+
+    /** No task has written to the new copies. The sources become the newest even if those cannot be erased. */
+    private void returnToSources(boolean mayRunAtSource) throws RemoteException, InterruptedException {
+        if (mayRunAtSource) {
+            gate.open(sources());
+        } else {
+            for (VolumeCopy source : sources()) {
+                source.run(context, "mark", gate.nextGeneration());
+            }
+        }
+        for (VolumeCopy target : targets()) {
+            try {
+                target.run(context, "erase");
+            } catch (RemoteException e) {
+                context.progress("warning: an unused copy may be left: " + ErrorText.of(e));
+            }
+        }
+    }
+
+    private RemoteException turnBack(ConvergenceException failure, boolean mayRunAtSource)
+            throws RemoteException, InterruptedException {
+        String former = transfers.getFirst().source().host().label();
+        if (!mayHaveWrites()) {
+            gate.close(targets());
+            if (!mayHaveWrites()) {
+                returnToSources(mayRunAtSource);
+                return new ConvergenceException(
+                                failure.getMessage() + ". Nothing was written on " + host.label()
+                                        + ", so the data and the service are back on " + former,
+                                "rolled-back",
+                                failure.output())
+                        .advising(failure.nextSteps());
+            }
+            gate.label(Optional.of(host), names);
+        }
+        retireSources();
+        return new ConvergenceException(
+                        failure.getMessage() + ". The copy on " + host.label()
+                                + " may have taken writes, so the volume stays" + " there. " + former
+                                + " keeps the data as it was before the move",
+                        failure.outcome(),
+                        failure.output())
+                .advising(NextStep.manual(
+                        "Fix the service on " + host.label() + ", or change the volume's host to move the data back."));
+    }
+
+    private boolean mayHaveWrites() throws RemoteException, InterruptedException {
+        for (VolumeCopy target : targets()) {
+            if (target.run(context, "written").has("written")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void retireSources() throws InterruptedException {
+        for (VolumeLocation location : locations) {
+            retire(context, location, host);
+        }
+    }
+
+    /** Renames the copies on other hosts. Their generation is lower, so one that keeps its name does no harm. */
+    static void retire(ApplyContext context, VolumeLocation location, Address host) throws InterruptedException {
+        for (VolumeCopy old : location.copiesBeside(host)) {
+            try {
+                old.run(context, "retire");
+            } catch (RemoteException e) {
+                context.progress("warning: an old copy keeps its name: " + ErrorText.of(e));
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.cluster.SwarmSpec;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.impact.PlannedNode;
+import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Decides through which hosts a plan takes each declared volume. Has no side effects.
+ *
+ * <p>A host is destroyed before its successor is created, so a volume waits on a stand-in meanwhile. All routes follow one order of
+ * the hosts that leave, which is why they cannot contradict each other.
+ */
+final class VolumeRoutes {
+
+    private final PlanContext context;
+    private final VolumeSurvey survey;
+    private final SortedMap<Address, LocalVolumeSpec> desired;
+    private final List<Address> leaving;
+
+    /**
+     * One move of a group.
+     *
+     * @param turn how many of the leaving hosts have left by then
+     */
+    record Leg(SortedSet<Address> from, Address to, boolean parked, int turn) {
+
+        boolean moves() {
+            return !from.equals(Set.of(to));
+        }
+    }
+
+    /**
+     * Volumes that move together, because services mount several of them.
+     *
+     * @param legs empty if the data has no host to wait on
+     */
+    record Group(SortedMap<Address, LocalVolumeSpec> volumes, SortedSet<Address> services, List<Leg> legs) {}
+
+    VolumeRoutes(PlanContext context) {
+        this.context = context;
+        this.survey = VolumeSurvey.of(context);
+        this.desired = LocalVolumeSpec.desired(context);
+        List<String> canaries = SwarmSpec.desired(context).upgrade().canary();
+        // As the disruption rules would have it.
+        this.leaving = context.addresses(Kinds.HOST).stream()
+                .filter(host -> leaves(context, host))
+                .sorted(Comparator.comparing((Address host) ->
+                                !context.desiredAddresses(Kinds.NODE).contains(host.node()))
+                        .thenComparing(host -> !canaries.contains(host.label()) && !canaries.contains(host.toString()))
+                        .thenComparing(
+                                host -> NodeSpec.desired(context, host.node()).isManager()))
+                .toList();
+    }
+
+    /** Returns whether data on this host would be lost, or out of the swarm's reach, after the plan. */
+    static boolean leaves(PlanContext context, Address host) {
+        return context.change(host) instanceof Change.Replace
+                || Stream.of(host, host.engine(), host.node())
+                        .map(context::change)
+                        .anyMatch(change -> change instanceof Change.Delete || change instanceof Change.Forget);
+    }
+
+    /** Returns whether the data is gone, or the user has given it up with its unreachable host. */
+    static boolean isLost(PlanContext context, Address volume) {
+        return LocalVolumeSpec.before(context, volume)
+                .filter(before -> before.status() == Status.LOST
+                        || (before.status() == Status.UNREACHABLE
+                                && context.change(before.hostAddress()) instanceof Change.Forget))
+                .isPresent();
+    }
+
+    /** Returns whether the plan keeps a volume's data, and has steps for it. */
+    private boolean isKept(Address volume) {
+        return (context.change(volume) instanceof Change.Update
+                        || (context.change(volume) instanceof Change.Create create && create.resumed()))
+                && !isLost(context, volume)
+                && LocalVolumeSpec.before(context, volume).isPresent();
+    }
+
+    boolean hasLeftBy(Address host, Leg leg) {
+        return leaving.indexOf(host) < leg.turn();
+    }
+
+    List<Group> groups() {
+        return desired.keySet().stream()
+                .filter(this::isKept)
+                .map(this::groupOf)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the group of a volume. One that is new, replaced or restored is alone, and goes straight to its host. */
+    Group groupOf(Address volume) {
+        LocalVolumeSpec spec = Objects.requireNonNull(desired.get(volume));
+        SortedMap<Address, LocalVolumeSpec> volumes = new TreeMap<>(Map.of(volume, spec));
+        SortedSet<Address> services = new TreeSet<>();
+        for (int size = 0; size < volumes.size(); ) {
+            size = volumes.size();
+            for (Address service : context.addresses(Kinds.SERVICE)) {
+                List<String> mounted = LocalVolumeSpec.mountedBy(running(service));
+                if (volumes.values().stream().anyMatch(member -> mounted.contains(member.name()))) {
+                    services.add(service);
+                    desired.forEach((other, candidate) -> {
+                        if (mounted.contains(candidate.name())
+                                && candidate.hostAddress().equals(spec.hostAddress())
+                                && isKept(volume)
+                                && isKept(other)) {
+                            volumes.put(other, candidate);
+                        }
+                    });
+                }
+            }
+        }
+        Group group = new Group(volumes, services, List.of());
+        Address host = spec.hostAddress();
+        return new Group(
+                volumes,
+                services,
+                isKept(volume)
+                        ? route(group, host)
+                        : List.of(new Leg(new TreeSet<>(Set.of(host)), host, false, leaving.indexOf(host) + 1)));
+    }
+
+    private ServiceSpec running(Address service) {
+        return ServiceSpec.of(
+                context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE);
+    }
+
+    private List<Leg> route(Group group, Address destination) {
+        SortedSet<Address> holders =
+                group.volumes().keySet().stream().map(this::holderOf).collect(Collectors.toCollection(TreeSet::new));
+        int arrival = leaving.indexOf(destination) + 1;
+        List<Leg> legs = new ArrayList<>();
+        for (int turn = 0; turn < arrival; turn++) {
+            if (holders.contains(leaving.get(turn))) {
+                Optional<Leg> evacuation = evacuation(group, holders, turn);
+                if (evacuation.isEmpty()) {
+                    return List.of();
+                }
+                legs.add(evacuation.get());
+                holders = new TreeSet<>(Set.of(evacuation.get().to()));
+            }
+        }
+        legs.add(new Leg(holders, destination, false, arrival));
+        return legs;
+    }
+
+    Address holderOf(Address volume) {
+        return LocalVolumeSpec.before(context, volume).orElseThrow().hostAddress();
+    }
+
+    /** Prefers a host with space, then one that can run the services, then one that does not have to be left again. */
+    private Optional<Leg> evacuation(Group group, SortedSet<Address> holders, int turn) {
+        List<Leg> candidates = new ArrayList<>();
+        for (PlannedNode node : PlannedNode.all(context)) {
+            Address host = node.address().host();
+            int position = leaving.indexOf(host);
+            boolean usable = position < turn || (position > turn && isInService(host));
+            if (usable && context.desiredAddresses(Kinds.NODE).contains(node.address())) {
+                boolean runs = (position < turn ? node.after() : node.before())
+                        .filter(state -> canRun(group, state))
+                        .isPresent();
+                candidates.add(new Leg(holders, host, !runs, turn));
+            }
+        }
+        return candidates.stream()
+                .min(Comparator.comparing((Leg leg) -> obstacle(group, leg).isPresent())
+                        .thenComparing(leg -> !isInService(leg.to()))
+                        .thenComparing(Leg::parked)
+                        .thenComparing(leg -> !hasLeftBy(leg.to(), leg)));
+    }
+
+    private boolean isInService(Address host) {
+        return context.observed(host.engine()) instanceof Observed.Present
+                && context.observed(host.node()) instanceof Observed.Present node
+                && ObservedNode.of(node.values()).isWorking();
+    }
+
+    private boolean canRun(Group group, ObjectNode node) {
+        List<String> gates = group.volumes().values().stream()
+                .map(volume -> LocalVolumeSpec.constraint(volume.name()))
+                .toList();
+        return PlannedNode.mayBe("active", node)
+                && group.services().stream()
+                        .map(this::running)
+                        .allMatch(service -> LocalVolumes.of(service).isEmpty()
+                                && Placement.of(service)
+                                                .retaining(constraint -> !gates.contains(constraint.toString()))
+                                                .capacityOf(node)
+                                        > 0);
+    }
+
+    /** Returns the bytes of a volume, if it was measured. */
+    Optional<Long> sizeOf(Address volume, String name) {
+        return survey.on(holderOf(volume), name).map(VolumeCopy.Answer::size);
+    }
+
+    /** Returns why a leg is certain to fail. A host that is yet to be created cannot be asked. */
+    Optional<String> obstacle(Group group, Leg leg) {
+        if (leaving.contains(leg.to()) && hasLeftBy(leg.to(), leg)) {
+            return Optional.empty();
+        }
+        long size = 0;
+        for (Map.Entry<Address, LocalVolumeSpec> volume : group.volumes().entrySet()) {
+            String name = volume.getValue().name();
+            Optional<VolumeCopy.Answer> target = survey.on(leg.to(), name)
+                    .filter(_ -> !holderOf(volume.getKey()).equals(leg.to()));
+            size += target.flatMap(_ -> sizeOf(volume.getKey(), name)).orElse(0L);
+            if (target.filter(VolumeCopy.Answer::isOccupied).isPresent()) {
+                return Optional.of(
+                        leg.to().label() + " already has a volume named " + name + " that skep did not create");
+            } else if (target.isPresent() && target.get().number("free") < size) {
+                return Optional.of("the data takes " + Wording.bytes(size) + ", and "
+                        + leg.to().label() + " has "
+                        + Wording.bytes(target.get().number("free")) + " free");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the names of the services whose present image a new node may not get, or that the plan removes. */
+    List<String> unawaited(Group group) {
+        return group.services().stream()
+                .filter(service -> context.change(service) instanceof Change.Update update
+                        ? update.differences().stream()
+                                .anyMatch(difference -> difference.path().equals("image"))
+                        : !(context.change(service) instanceof Change.NoOp))
+                .map(ObjectNames::dockerName)
+                .toList();
+    }
+
+    /** The first volume of a group takes all of them along. The others' steps only record the result. */
+    List<Step> steps(Address volume) {
+        Group group = groupOf(volume);
+        boolean leads = group.volumes().firstKey().equals(volume);
+        SortedMap<String, String> names = new TreeMap<>();
+        group.volumes().forEach((address, spec) -> {
+            if (leads || address.equals(volume)) {
+                names.put(address.toString(), spec.name());
+            }
+        });
+        return group.legs().stream()
+                .skip(leads ? 0 : Math.max(0, group.legs().size() - 1))
+                .<Step>map(leg -> PlaceVolume.of(
+                        volume,
+                        leg.to(),
+                        new PlaceVolume.Fields(
+                                names,
+                                leads && leg.moves()
+                                        ? leg.from().stream()
+                                                .map(Address::label)
+                                                .collect(Collectors.joining(" and "))
+                                        : "",
+                                leg.parked(),
+                                unawaited(group))))
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a plan needs to know about the declared volumes that it changes.
+ *
+ * @param hosts what each host that responded has under a volume's name, by that name
+ * @param snapshots the snapshots of each lost volume whose repository could be read, oldest first
+ * @param failures why the repository of a lost volume could not be read
+ */
+record VolumeSurvey(
+        Map<String, SortedMap<Address, VolumeCopy.Answer>> hosts,
+        Map<Address, List<Snapshot>> snapshots,
+        Map<Address, String> failures,
+        Instant time) {
+
+    private static final VolumeSurvey NONE = new VolumeSurvey(Map.of(), Map.of(), Map.of(), Instant.EPOCH);
+
+    static VolumeSurvey of(PlanContext context) {
+        return context.survey(VolumeSurvey.class).orElse(NONE);
+    }
+
+    static Optional<Record> read(ReadContext context, OrderRule.SurveyScope scope, List<Change> changes)
+            throws InterruptedException {
+        VolumeSurvey survey = new VolumeSurvey(new HashMap<>(), new HashMap<>(), new HashMap<>(), context.now());
+        for (Change change : changes) {
+            Optional<LocalVolumeSpec> after = switch (change) {
+                case Change.Create create
+                when create.address().is(Kinds.VOLUME) -> LocalVolumeSpec.ifLocal(create.after());
+                case Change.Update update
+                when update.address().is(Kinds.VOLUME) -> LocalVolumeSpec.ifLocal(update.after());
+                default -> Optional.empty();
+            };
+            if (after.isPresent()) {
+                survey.measure(context, after.get().name(), scope.parallelism());
+                survey.listSnapshots(context, change.address(), scope.desired().apply(Kinds.BACKUP));
+            }
+        }
+        return survey.hosts.isEmpty() ? Optional.empty() : Optional.of(survey);
+    }
+
+    private void measure(ReadContext context, String name, int parallelism) throws InterruptedException {
+        List<Address> running = context.outputs(Kinds.ENGINE).keySet().stream()
+                .filter(engine -> context.observed(engine) instanceof Observed.Present)
+                .map(Address::host)
+                .toList();
+        SortedMap<Address, VolumeCopy.Answer> answers = new TreeMap<>();
+        FanOut.map(running, parallelism, host -> measure(context, host, name)).forEach(answers::putAll);
+        hosts.put(name, answers);
+    }
+
+    private static Map<Address, VolumeCopy.Answer> measure(ReadContext context, Address host, String name)
+            throws InterruptedException {
+        try {
+            return Map.of(host, VolumeCopy.on(context, host, name).measure(context));
+        } catch (RemoteException e) {
+            context.progress(
+                    "warning: volume " + name + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
+            return Map.of();
+        }
+    }
+
+    private void listSnapshots(ReadContext context, Address volume, Map<Address, Entries> backups)
+            throws InterruptedException {
+        Entries backup = backups.get(volume.as(Kinds.BACKUP));
+        if (backup != null
+                && context.observed(volume) instanceof Observed.Present present
+                && Set.of(Status.LOST, Status.UNREACHABLE)
+                        .contains(LocalVolumeSpec.of(present.values()).status())) {
+            try {
+                snapshots.put(volume, Snapshot.list(context, BackupSpec.of(backup)));
+            } catch (RemoteException e) {
+                failures.put(volume, ErrorText.of(e));
+            }
+        }
+    }
+
+    SortedMap<Address, VolumeCopy.Answer> of(String name) {
+        return hosts.getOrDefault(name, Collections.emptySortedMap());
+    }
+
+    Optional<VolumeCopy.Answer> on(Address host, String name) {
+        return Optional.ofNullable(of(name).get(host));
+    }
+
+    Optional<Snapshot> newestSnapshot(Address volume) {
+        return snapshots.getOrDefault(volume, List.of()).stream().reduce((_, later) -> later);
+    }
+}

@@ -1,0 +1,104 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Moves a declared volume before its host is drained, and brings it to a host only when that has joined. Runs before the disruption
+ * rules, which give way to these edges but still take the nodes one at a time.
+ */
+public final class VolumesAroundHosts implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Address> changed = LocalVolumeSpec.desired(context).keySet().stream()
+                .filter(volume -> !graph.steps(volume).isEmpty())
+                .toList();
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        VolumeRoutes routes = new VolumeRoutes(context);
+        List<Diagnostic> errors = new ArrayList<>();
+        for (Address volume : changed) {
+            VolumeRoutes.Group group = routes.groupOf(volume);
+            List<Node> steps = graph.steps(volume).stream()
+                    .filter(node -> node.step() instanceof PlaceVolume || node.step() instanceof RestoreVolume)
+                    .toList();
+            Address leader = group.volumes().firstKey();
+            boolean ordered = true;
+            for (int index = 0; index < steps.size(); index++) {
+                ordered &= leader.equals(volume)
+                        ? orderLeg(graph, context, routes, group.legs().get(index), steps.get(index))
+                        : order(graph, graph.steps(leader).getLast(), steps.get(index));
+            }
+            if (!ordered) {
+                errors.add(Diagnostic.error(
+                                "Volume cannot be moved in this plan",
+                                context.describe(volume)
+                                        + " waits for something that comes after its host is gone, or before its new host exists.")
+                        .withHint("Apply the changes in two steps, or remove the dependency."));
+            }
+            keepBackupUntilMoved(graph, context, volume);
+        }
+        return errors;
+    }
+
+    private static boolean orderLeg(
+            StepGraph graph, PlanContext context, VolumeRoutes routes, VolumeRoutes.Leg leg, Node step) {
+        boolean ordered = true;
+        for (Address host : Stream.concat(leg.from().stream(), Stream.of(leg.to()))
+                .distinct()
+                .toList()) {
+            for (Address resource : resourcesOf(context, host)) {
+                List<Node> own = graph.steps(resource);
+                if (own.isEmpty()) {
+                    continue;
+                } else if (routes.hasLeftBy(host, leg)) {
+                    // Only a new member is of no use before its steps.
+                    ordered &= order(graph, own.getLast(), step) || context.change(resource) instanceof Change.Update;
+                } else if (context.change(resource) instanceof Change.Create && resource.is(Kinds.PACKAGE)) {
+                    order(graph, own.getLast(), step);
+                } else {
+                    ordered &= order(graph, step, own.getFirst());
+                }
+            }
+        }
+        return ordered;
+    }
+
+    private static List<Address> resourcesOf(PlanContext context, Address host) {
+        return Stream.concat(
+                        Stream.of(host.node(), host.engine(), host),
+                        context.addresses(Kinds.PACKAGE).stream()
+                                .filter(setting -> DeclaredVolumes.isProgramOn(context, setting, host)))
+                .toList();
+    }
+
+    /** If the move fails, the volume's present host must still back it up. */
+    private static void keepBackupUntilMoved(StepGraph graph, PlanContext context, Address volume) {
+        Address backup = volume.as(Kinds.BACKUP);
+        if (context.change(backup) instanceof Change.Replace replace
+                && !VolumeRoutes.leaves(
+                        context,
+                        Address.parseReference(
+                                Kinds.HOST, BackupSpec.of(replace.before()).host()))) {
+            order(graph, graph.steps(volume).getLast(), graph.steps(backup).getFirst());
+        }
+    }
+
+    private static boolean order(StepGraph graph, Node earlier, Node later) {
+        graph.orderAllAfter(List.of(later), earlier);
+        return graph.comesAfter(later, earlier);
+    }
+}

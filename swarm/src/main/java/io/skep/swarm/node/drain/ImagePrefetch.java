@@ -1,0 +1,69 @@
+package io.skep.swarm.node.drain;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.RegistryAuth;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Registry;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Pulls the images of services on a node that is about to get their tasks, so that no task waits for a download. */
+public final class ImagePrefetch {
+
+    private ImagePrefetch() {}
+
+    /** Returns a warning for each failure, because the swarm may have credentials that this machine lacks. */
+    public static List<String> pullAll(ApplyContext context, Address node, List<SwarmService> services)
+            throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        try {
+            EngineApi engine = HostEngines.api(context, node);
+            Set<ImageName> seen = new HashSet<>();
+            for (SwarmService service : services) {
+                ImageName image = imageOf(service);
+                if (image.isWellFormed()
+                        && seen.add(image)
+                        && engine.find(ApiPath.to("/images", (image.text() + "/json").split("/", -1)))
+                                .isEmpty()) {
+                    context.progress("pulling " + image.withoutDigest().text() + " on " + node.label());
+                    try {
+                        engine.pull(image.text(), auth(context, service, image));
+                    } catch (RemoteException e) {
+                        warnings.add("warning: the image of service " + service.name() + " was not pulled in advance: "
+                                + ErrorText.of(e));
+                    }
+                }
+            }
+        } catch (RemoteException e) {
+            warnings.add("warning: no images were pulled on " + node.label() + " in advance: " + ErrorText.of(e));
+        }
+        return warnings;
+    }
+
+    /** Adds the default tag if there is none, because the engine would pull every tag. */
+    private static ImageName imageOf(SwarmService service) {
+        String name = service.image();
+        return new ImageName(name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest");
+    }
+
+    /** Sends credentials only for a service whose credentials skep gives to the swarm anyway. */
+    private static RegistryAuth auth(ApplyContext context, SwarmService service, ImageName image)
+            throws RemoteException, InterruptedException {
+        boolean shared = context.findByOutput(Kinds.SERVICE, "service_id", service.id()).stream()
+                .anyMatch(address -> context.observed(address) instanceof Observed.Present present
+                        && ServiceSpec.of(present.values()).registryAuth());
+        return shared ? Registry.authFor(context, image) : RegistryAuth.NONE;
+    }
+}

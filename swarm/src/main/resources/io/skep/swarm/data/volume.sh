@@ -1,0 +1,240 @@
+# shellcheck shell=sh disable=SC2046,SC2086
+# Works on one host's copy of a declared volume. The arguments are an action, the engine's data root, the volume's name and the
+# action's own arguments. Answers are lines of the form "=NAME VALUE". A list has one item per line, so words split only there.
+#
+# A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
+# replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
+set -euf
+IFS='
+'
+action=$1 root=$2/volumes name=$3
+shift 3
+export LC_ALL=C DOCKER_HOST=unix:///var/run/docker.sock HOME="${HOME:-/root}"
+unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION
+volume=$root/$name incoming=$root/$name.incoming run=/run/skep-volumes/$name
+
+say() { printf '=%s %s\n' "$1" "${2-}"; }
+say_each() { for each in $2; do say "$1" "$each"; done; }
+die() { printf '%s\n' "$1" >&2; exit 1; }
+generation() { readlink "$1/skep-copy" || :; }
+has_data() { [ -n "$(find "$volume/_data" -mindepth 1 2> /dev/null | head -n 1)" ]; }
+bytes() { if [ -d "$1" ]; then echo $(($(du -sk "$1" 2> /dev/null | cut -f 1) * 1024)); else echo 0; fi; }
+flush() { sync -f "$root" 2> /dev/null || sync; }
+containers() { docker ps --filter "volume=$name" "$@"; }
+tasks() { containers --quiet --filter label=com.docker.swarm.task; }
+# shellcheck disable=SC2016 # a Go template
+labels() { docker volume inspect --format '{{range $key, $value := .Labels}}--label={{$key}}={{$value}}{{println}}{{end}}' "$1" 2> /dev/null || :; }
+newer() { if find "$1" -cnewer "$1" > /dev/null 2>&1; then find . -cnewer "$@"; else find . -newer "$@"; fi; }
+
+mark() {
+    ln -sfn "$2" "$1/skep-copy.new"
+    mv -f "$1/skep-copy.new" "$1/skep-copy"
+    sync "$1"
+}
+
+# The engine keeps a volume that a stopped container refers to.
+unregister() {
+    ended=$(docker ps --all --quiet --filter "volume=$1" --filter label=com.docker.swarm.task)
+    [ -z "$ended" ] || docker rm $ended > /dev/null 2>&1 || :
+    [ -n "$(docker ps --all --quiet --filter "volume=$1")" ] || docker volume rm --force "$1" > /dev/null
+}
+
+# The engine cannot rename a volume. This fails if the new one holds anything.
+rename() {
+    docker volume create $(labels "$1") "$2" > /dev/null
+    for each in "$root/$2/_data" "$root/$2/stopped" "$root/$2"; do [ ! -d "$each" ] || rmdir "$each"; done
+    mv "$root/$1" "$root/$2"
+    sync "$root"
+    if [ "$1" = "$name" ]; then unregister "$1"; else docker volume rm --force "$1" > /dev/null; fi
+}
+
+retire() {
+    [ -n "$(generation "$volume")" ] || has_data || return 0
+    old=$name.old-$(date -u +%Y%m%d-%H%M%S)
+    while [ -e "$root/$old" ]; do sleep 1; old=$name.old-$(date -u +%Y%m%d-%H%M%S); done
+    rename "$name" "$old"
+    rm -f "$root/$old/skep-copy"
+    say old "$old"
+}
+
+# Takes the lock, and finishes whatever was interrupted.
+begin() {
+    trap : HUP PIPE
+    (umask 077; mkdir -p "$run")
+    exec 9> "$run/lock"
+    flock -n 9 || { echo "waiting for a copy or a backup of $name to end" >&2; flock 9; }
+    # A backup that stops the service moves the data here.
+    if [ -d "$volume/stopped/_data" ]; then
+        [ ! -d "$volume/_data" ] || rmdir "$volume/_data"
+        mv "$volume/stopped/_data" "$volume/_data"
+    fi
+    settle
+}
+
+settle() {
+    if [ "$(generation "$volume")" = 0 ]; then
+        find "$volume/_data" -mindepth 1 -maxdepth 1 -exec rm -rf {} +
+        rm "$volume/skep-copy"
+        unregister "$name"
+    fi
+    if [ -n "$(generation "$incoming")" ]; then
+        retire
+        rename "$name.incoming" "$name"
+    fi
+}
+
+# Removes the keys and the connection of a transfer.
+close() {
+    if [ -S "$run/ssh" ]; then (cd "$run" && ssh -F /dev/null -o ControlPath=ssh -O exit target 2> /dev/null) || :; fi
+    rm -f "$run/serve" "$run/key" "$run/key.pub" "$run/connect"
+    if [ -s "$run/authorized" ]; then sed -i "/ skep-volume-$name\$/d" "$(cat "$run/authorized")"; fi
+    rm -f "$run/authorized"
+}
+
+discard() { [ ! -d "$incoming" ] || docker volume rm --force "$name.incoming" > /dev/null; }
+
+# The sender can write to this one directory, and cannot read it.
+serve() {
+    printf '%s\n' 'reverse lookup = no' '[volume]' "path = $incoming/_data" 'uid = 0' 'gid = 0' 'use chroot = yes' \
+        'munge symlinks = no' 'numeric ids = yes' 'read only = no' 'write only = yes' > "$run/rsyncd.conf"
+    printf '%s\n' "exec 9> $run/lock" 'flock 9' "[ -e $run/serve ] && exec rsync --server --daemon --config=$run/rsyncd.conf ." > "$run/serve"
+}
+
+# Each host labels the files for SELinux itself. Any filter for attributes replaces the built-in one for system.*.
+copy() {
+    rsync --archive --hard-links --acls --xattrs --sparse --inplace --numeric-ids --modify-window=-1 \
+        --filter='-x security.selinux' --filter='-x system.*' --rsh="sh $run/connect" "$@" ./ target::volume/ > "$run/log" 2>&1 &
+    sender=$!
+    while sleep 5 > /dev/null 2>&1 && [ -r /proc/$sender/io ]; do sed -n 's/^rchar:/=read/p' /proc/$sender/io; done 3<&- 4>&- 9>&- &
+    ticker=$!
+    status=0
+    wait $sender || status=$?
+    kill $ticker 2> /dev/null || :
+}
+
+# A write through a memory map changes a file's time only if the page was clean. So each pass notes the time and flushes, and the
+# files that have changed since the pass before are compared by checksum.
+send() {
+    cd "$volume/_data"
+    case $1 in
+    first) : > "$run/since"; flush; copy --delete ;;
+    resumed) : > "$run/since"; flush; copy --delete --checksum ;;
+    changes | last)
+        : > "$run/now"
+        [ "$1" = last ] || flush
+        newer "$run/since" -type f -print0 > "$run/recent" 2> /dev/null || [ "$1" != last ]
+        mv "$run/now" "$run/since"
+        copy --delete ;;
+    recent) copy --checksum --from0 --files-from="$run/recent" --ignore-missing-args ;;
+    verify)
+        copy --delete --dry-run --itemize-changes
+        containers --format 'the container {{.Names}} uses the volume' >> "$run/log"
+        [ $status != 0 ] || [ ! -s "$run/log" ] || status=1 ;;
+    esac
+    echo $status > "$run/status"
+}
+
+report() {
+    say status "$(cat "$run/status" 2> /dev/null || echo 1)"
+    say_each log "$(head -n 5 "$run/log")"
+}
+
+# The repository's settings arrive on standard input, so that no process list shows them.
+open_repository() {
+    command -v restic > /dev/null || die 'restic is not installed'
+    eval "$(cat)"
+}
+
+case $action in
+read | measure)
+    say_each generation "$(generation "$volume"; generation "$incoming")"
+    if [ -z "$(generation "$volume")" ]; then
+        # shellcheck disable=SC2016 # a Go template
+        say_each driver "$(docker volume inspect --format '{{.Driver}}{{if .Options}} with options{{end}}' "$name" 2> /dev/null || :)"
+        if has_data; then say unmarked; fi
+    fi
+    [ "$action" = measure ] || exit 0
+    say size "$(bytes "$volume")"
+    say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
+    say_each user "$(containers --format '{{.Names}} {{.Label "com.docker.swarm.service.name"}}')"
+    say_each label "$(labels "$name")"
+    for each in $(find "$root" -maxdepth 1 -name "$name.old-*" | sort); do say old "${each##*/} $(bytes "$each")"; done ;;
+mark) # GENERATION
+    begin
+    [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
+    mark "$volume" "$1" ;;
+key)
+    begin; close
+    command -v rsync > /dev/null || die 'rsync is not installed'
+    if command -v ssh > /dev/null && ssh-keygen -q -t ecdsa -N '' -C "skep-volume-$name" -f "$run/key"; then say key "$(cat "$run/key.pub")"; fi ;;
+receive) # USER KEY [LABEL...]
+    begin; close
+    command -v rsync > /dev/null || die 'rsync is not installed'
+    user=$1 key=$2
+    shift 2
+    if [ -d "$incoming/_data" ]; then say resumed; else discard; docker volume create "$@" "$name.incoming" > /dev/null; fi
+    serve
+    keys=$(getent passwd "$user" | cut -d : -f 6)/.ssh/authorized_keys
+    [ -n "$key" ] && [ -w "$keys" ] || exit 0
+    printf '%s\n' "$keys" > "$run/authorized"
+    [ -z "$(tail -c 1 "$keys")" ] || echo >> "$keys"
+    printf 'restrict,command="%s" %s\n' "$([ "$user" = root ] || echo 'sudo -n ')sh $run/serve" "$key" >> "$keys"
+    say_each host_key "$(find /etc/ssh -maxdepth 1 -name 'ssh_host_*_key.pub' -exec cut -d ' ' -f 1,2 {} +)" ;;
+connect) # USER ADDRESS PORTS HOST-KEY...
+    user=$1 address=$2 ports=$3
+    shift 3
+    printf 'target %s\n' "$@" > "$run/known_hosts"
+    for port in $ports; do
+        echo "cd $run && exec ssh -F /dev/null -T -i key -o IdentitiesOnly=yes -o BatchMode=yes -o HostKeyAlias=target" \
+            "-o UserKnownHostsFile=known_hosts -o GlobalKnownHostsFile=/dev/null -o StrictHostKeyChecking=yes -o LogLevel=ERROR" \
+            "-o ConnectTimeout=5 -o ServerAliveInterval=15 -o ControlMaster=auto -o ControlPath=ssh -o ControlPersist=60" \
+            "-p $port -l '$user' '$address' serve" > "$run/connect"
+        if sh "$run/connect" < /dev/null 2> "$run/log" | head -n 1 | grep -q '^@RSYNCD'; then say direct; exit; fi
+    done
+    say_each log "$(head -n 1 "$run/log")" ;;
+send) # PASS
+    begin; send "$1"; report ;;
+relay) # PASS. Standard input and output lead through skep to `serve`.
+    exec 3<&0 4>&1 < /dev/null > /dev/null
+    begin
+    rm -f "$run/status"
+    echo 'cat <&3 4>&- 9>&- 2> /dev/null & exec cat >&4' > "$run/connect"
+    send "$1" ;;
+report) report ;;
+serve) exec sh "$run/serve" ;;
+flush) flush ;;
+stop) # SECONDS. The swarm stops the tasks, unless their node is paused.
+    running=$(tasks)
+    [ -z "$running" ] || timeout "$1" docker wait $running > /dev/null 2>&1 || :
+    running=$(tasks)
+    [ -z "$running" ] || docker stop $running > /dev/null
+    running=$(containers --format '{{.Names}}' | head -n 1)
+    [ -z "$running" ] || die "the container $running still uses the volume" ;;
+commit) # GENERATION
+    begin
+    rm -f "$run/serve"
+    flush
+    mark "$incoming" "$1"
+    settle
+    : > "$run/committed" ;;
+written)
+    cd "$volume/_data"
+    if [ ! -e "$run/committed" ] || [ -n "$(newer "$run/committed" | head -n 1)" ]; then say written; fi ;;
+close) begin; discard; close ;;
+retire) begin; retire ;;
+erase)
+    begin; discard; close
+    [ -z "$(generation "$volume")" ] || { mark "$volume" 0; settle; } ;;
+snapshots) # TAG
+    open_repository
+    timeout 60 restic snapshots --json --no-lock --no-cache --host "$SKEP_TOPOLOGY" --tag "$1" ;;
+restore) # TAG SNAPSHOT
+    open_repository; begin; discard
+    docker volume create $(labels "$name") "$name.incoming" > /dev/null
+    rmdir "$incoming/_data"
+    restic restore --verify $(restic restore --help | grep -o -e --sparse | head -n 1) --host "$SKEP_TOPOLOGY" --tag "$1" \
+        --target "$incoming" "$2" >&2
+    [ -d "$incoming/_data" ] || die "the snapshot $2 is not a backup of a volume" ;;
+publish) begin; flush; rename "$name.incoming" "$name" ;;
+*) die "there is no action $action" ;;
+esac
