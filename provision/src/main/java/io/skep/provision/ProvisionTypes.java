@@ -23,6 +23,7 @@ import io.skep.provision.setting.SettingBlock;
 import io.skep.provision.setting.SettingKind;
 import io.skep.provision.setting.SettingType;
 import io.skep.provision.setting.SettingsCheck;
+import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
@@ -55,6 +56,7 @@ public final class ProvisionTypes {
                                 new FirewallType(),
                                 new MemberType(),
                                 new PruneType(),
+                                new BackupType(),
                                 new JobTimersType()),
                         settings)
                 .toList();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The backups of a declared volume: its {@code backup} block, with the volume's host and name. May hold secrets.
@@ -38,6 +39,8 @@ public record BackupSpec(
     private static final Type TEXT = new Type.Text();
     private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
     private static final String SECRET_NAME = ".*(SECRET|KEY|PASSWORD|TOKEN|SAS).*";
+    private static final List<String> OWN_NAMES = List.of("RESTIC_REPOSITORY", "RESTIC_PASSWORD", "SKEP_TOPOLOGY");
+    private static final Pattern EXPORT = Pattern.compile("export (\\w+)='((?:[^']++|'\\\\'')*+)'\n");
 
     /** The schema of the block. */
     public static final Schema BLOCK = Schema.of(
@@ -106,11 +109,17 @@ public record BackupSpec(
         }
         if (block.get("repository") instanceof Value.Text(String url) && url.matches("(?s).*://[^/]*:[^/]*@.*")) {
             problems.put("repository", inClear("repository, which contains a password,"));
+        } else if (block.get("repository") instanceof Value.Text(String url) && !url.matches("(?s)(/|[a-z0-9]+:).*")) {
+            problems.put(
+                    "repository",
+                    "repository is an absolute path on the host, or starts with a backend such as \"s3:\".");
         }
         spec.environment.forEach((name, _) -> {
             if (!name.matches("[A-Z_][A-Z0-9_]*")) {
                 problems.put(
                         "environment", "The names in environment consist of capital letters, digits and underscores.");
+            } else if (OWN_NAMES.contains(name)) {
+                problems.put("environment", "skep sets " + name + ". Remove it from environment.");
             } else if (name.matches(SECRET_NAME)
                     && !name.matches(".*_(ID|FILE)")
                     && block.get("environment") instanceof Entries values
@@ -133,6 +142,20 @@ public record BackupSpec(
         StringBuilder code = new StringBuilder();
         variables.forEach((name, value) -> code.append("export " + name + "=" + Command.singleQuote(value) + "\n"));
         return code.toString();
+    }
+
+    /** Returns the fields that {@link #exports} has written, in clear. */
+    public static Entries parseExports(String code) {
+        SortedMap<String, String> variables = new TreeMap<>();
+        EXPORT.matcher(code)
+                .results()
+                .forEach(
+                        export -> variables.put(export.group(1), export.group(2).replace("'\\''", "'")));
+        Entries fields = Entries.NONE
+                .with("repository", Values.text(variables.getOrDefault("RESTIC_REPOSITORY", "")))
+                .with("password", Values.text(variables.getOrDefault("RESTIC_PASSWORD", "")));
+        variables.keySet().removeAll(OWN_NAMES);
+        return fields.with("environment", Values.textEntries(variables));
     }
 
     @Override

@@ -44,7 +44,7 @@ public abstract class OnHostType implements ResourceType, Rehearsable {
     }
 
     /** Returns the host on which to look for the resource. */
-    protected Address hostToRead(RefreshTarget target) {
+    protected Address hostToRead(ReadContext context, RefreshTarget target) {
         return hostOf(target.address(), target.spec());
     }
 
@@ -68,7 +68,7 @@ public abstract class OnHostType implements ResourceType, Rehearsable {
 
     @Override
     public final Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        Address host = hostToRead(target);
+        Address host = hostToRead(context, target);
         return switch (context.observed(host)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable unreachable -> unreachable;

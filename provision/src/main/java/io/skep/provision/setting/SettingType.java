@@ -101,7 +101,7 @@ public final class SettingType extends OnHostType implements Diffing {
     }
 
     @Override
-    protected Address hostToRead(RefreshTarget target) {
+    protected Address hostToRead(ReadContext context, RefreshTarget target) {
         return host(target);
     }
 

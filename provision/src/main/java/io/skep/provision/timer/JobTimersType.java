@@ -30,10 +30,6 @@ public final class JobTimersType extends TimerType {
     private record Schedule(
             String schedule, @Default(Cron.DEFAULT_ZONE) String timeZone) {}
 
-    public JobTimersType() {
-        super(GROUP);
-    }
-
     /**
      * Adds the resource of every manager in place. It does not wait for the jobs, so that a new manager has its timers before the
      * next one is replaced.
@@ -70,6 +66,11 @@ public final class JobTimersType extends TimerType {
             copy.note("Scheduled jobs do not run.");
         }
         return copy.simulated();
+    }
+
+    @Override
+    String group(Entries spec) {
+        return GROUP;
     }
 
     @Override

@@ -50,10 +50,6 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
     /** What the spec has besides the block's fields, and the engine's {@code preload} and {@code bundle}. */
     private record Spec(List<String> services) {}
 
-    public PruneType() {
-        super(KIND);
-    }
-
     /**
      * Moves each engine's {@code prune} block into a resource of its own, in place, so that changing it never touches the engine.
      *
@@ -82,6 +78,11 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
     @Override
     public Heading heading() {
         return new Heading(65, "Pruning", "prune timers");
+    }
+
+    @Override
+    String group(Entries spec) {
+        return KIND;
     }
 
     @Override

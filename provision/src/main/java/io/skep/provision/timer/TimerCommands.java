@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record TimerCommands(String group) {
 
-    private static final String DIRECTORY = "/etc/skep/timers/";
+    static final String DIRECTORY = "/etc/skep/timers/";
     private static final String UNITS = "/etc/systemd/system/skep-";
 
     private static final String SCRIPT = """
@@ -159,7 +159,7 @@ record TimerCommands(String group) {
                 .toArray(String[]::new));
     }
 
-    private static String output(CommandResult result, Address host, String verb) throws RemoteException {
+    static String output(CommandResult result, Address host, String verb) throws RemoteException {
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.label() + ": cannot " + verb + " the timers: "

@@ -87,6 +87,7 @@ final class TimerFile {
                                 Cron.GRACE.toSeconds(),
                                 Rootless.SAFE_TO_QUERY)
                 + isDue(cron)
+                + script.always()
                 + START
                 + script.code();
     }

@@ -14,6 +14,12 @@ import io.skep.plans.schedule.Cron;
  * </ul>
  *
  * @param name unique on the host, and made of letters, digits, dots, dashes and underscores
+ * @param always runs every minute, even while the code does, and has no {@code $time}
  * @param code is stored in the clear
  */
-record TimerScript(String name, Cron schedule, String code) {}
+record TimerScript(String name, Cron schedule, String always, String code) {
+
+    TimerScript(String name, Cron schedule, String code) {
+        this(name, schedule, "", code);
+    }
+}

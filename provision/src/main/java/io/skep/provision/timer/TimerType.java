@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A kind of resource that is a group of timers on the host of the same name. A subclass turns a spec into scripts. The fields
+ * A kind of resource that is a group of timers on one host. A subclass turns a spec into scripts. The fields
  * that it reads for that must be known when planning, and must not be sensitive.
  */
 public abstract class TimerType extends OnHostType implements Pinning {
@@ -35,12 +35,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
     static final String STATUS = "status";
     static final Value ACTIVE = Values.text("active");
 
-    private final TimerCommands commands;
-
-    /** Every script's name starts with the group, and no other kind's does. */
-    TimerType(String group) {
-        this.commands = new TimerCommands(group);
-    }
+    TimerType() {}
 
     /** Returns the resource of this kind for an engine's host. */
     static Resource resource(String kind, Resource engine, Entries spec) {
@@ -52,7 +47,14 @@ public abstract class TimerType extends OnHostType implements Pinning {
                 engine.location());
     }
 
+    /** Returns what the names of a resource's scripts start with, and those of no other resource on its host. */
+    abstract String group(Entries spec);
+
     abstract List<TimerScript> scripts(Entries spec);
+
+    private TimerCommands commands(Entries spec) {
+        return new TimerCommands(group(spec));
+    }
 
     @Override
     public Schema schema() {
@@ -68,7 +70,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
-        TimerCommands.Installed installed = commands.read(context.connectReadOnly(host), host);
+        TimerCommands.Installed installed = commands(target.spec()).read(context.connectReadOnly(host), host);
         if (installed.digests().isEmpty()) {
             return new Observed.Absent();
         }
@@ -85,7 +87,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
-        Address host = desired.address().host();
+        Address host = hostOf(desired.address(), desired.spec());
         if (observed instanceof Observed.Unreachable
                 || isActive(observed)
                 || !(context.observed(host) instanceof Observed.Present)) {
@@ -94,7 +96,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
         try {
             return new PinnedSpec(
                     Entries.NONE,
-                    commands.read(context.connectReadOnly(host), host).obstacle().stream()
+                    commands(desired.spec()).read(context.connectReadOnly(host), host).obstacle().stream()
                             .map(obstacle -> Diagnostic.error(
                                     "Host cannot run timers",
                                     desired.address() + ": " + host.label() + " " + obstacle + "."))
@@ -107,7 +109,8 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     final void install(ApplyContext context, Address address, Entries spec)
             throws RemoteException, InterruptedException {
-        commands.install(context.connect(address.host()), address.host(), scripts(spec));
+        Address host = hostOf(address, spec);
+        commands(spec).install(context.connect(host), host, scripts(spec));
     }
 
     static boolean isActive(Observed observed) {
@@ -117,12 +120,12 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     @Override
     protected Step remove(Address address, Entries spec) {
-        return new RemoveTimers(address, commands.group());
+        return new RemoveTimers(address, group(spec));
     }
 
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
-        return commands.simulate(command, files);
+        return commands(Entries.NONE).simulate(command, files);
     }
 
     record RemoveTimers(Address address, String group) implements StepOnHost {

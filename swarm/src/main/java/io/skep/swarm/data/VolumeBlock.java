@@ -122,7 +122,9 @@ public final class VolumeBlock implements BlockType {
             needed.addAll(List.of(host, block.address()));
             resources.add(new Resource(
                     block.address().as(Kinds.BACKUP),
-                    backup.with(Kinds.HOST, spec.get(Kinds.HOST)).with(Kinds.VOLUME, spec.get("name")),
+                    backup.with(Kinds.HOST, spec.get(Kinds.HOST))
+                            .with(Kinds.VOLUME, spec.get("name"))
+                            .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue()),
                     needed,
                     block.sourceRanges()
                             .getOrDefault(Kinds.BACKUP, block.range())

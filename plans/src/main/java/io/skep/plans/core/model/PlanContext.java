@@ -47,6 +47,11 @@ public interface PlanContext {
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 
+    /** Returns whether the state has a resource, even one that no longer exists. */
+    default boolean isStored(Address address) {
+        return false;
+    }
+
     /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
     default boolean isPending(Address address) {
         return false;

@@ -85,6 +85,11 @@ final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isStored(Address address) {
+        return inputs.stored(address).isPresent();
+    }
+
+    @Override
     public boolean isPending(Address address) {
         return inputs.stored(address).filter(ResourceState::isPending).isPresent();
     }

@@ -1,0 +1,193 @@
+package io.skep.provision.timer;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The {@code backup} resource type. {@code backup.x} is the timer that backs up {@code volume.x}, and its credentials. */
+public final class BackupType extends TimerType {
+
+    private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
+    private static final Pattern TIMER = Pattern.compile("[ /]" + BackupScript.timerOf("([\\w.-]+)") + "(?: |$)");
+
+    @Override
+    public String kind() {
+        return Kinds.BACKUP;
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(115, "Backups");
+    }
+
+    @Override
+    public Schema schema() {
+        return BackupSpec.SCHEMA;
+    }
+
+    @Override
+    public boolean isCopied(CopyContext copy) {
+        copy.note("Volumes are not backed up, so the copy reaches no repository.");
+        return false;
+    }
+
+    @Override
+    String group(Entries spec) {
+        return BackupScript.timerOf(BackupSpec.of(spec).volume());
+    }
+
+    @Override
+    List<TimerScript> scripts(Entries spec) {
+        return List.of(BackupScript.of(BackupSpec.of(spec)));
+    }
+
+    /** A former host that is lost, or has another address now, must not keep the backups from their new one. */
+    @Override
+    protected Address hostToRead(ReadContext context, RefreshTarget target) {
+        Address stored = super.hostToRead(context, target);
+        return context.observed(stored) instanceof Observed.Present
+                ? stored
+                : hostOf(target.address(), target.desired().orElseGet(target::spec));
+    }
+
+    /** The credentials are read back, so that they can be compared even with a state's digests. */
+    @Override
+    protected Observed read(ReadContext context, RefreshTarget target, Address host)
+            throws RemoteException, InterruptedException {
+        Observed timer = super.read(context, target, host);
+        if (!(timer instanceof Observed.Present(Entries values, Entries outputs))) {
+            return timer;
+        }
+        String file = context.connectReadOnly(host)
+                .download(BackupScript.environmentOf(BackupSpec.of(values).volume()))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse("");
+        List<Entries> specs = Stream.concat(target.desired().stream(), target.stored().stream())
+                .toList();
+        Entries observed = values.overlaidWith((Entries) hide(BackupSpec.parseExports(file), specs))
+                .with(
+                        Kinds.HOST,
+                        specs.stream()
+                                .filter(spec -> hostOf(target.address(), spec).equals(host))
+                                .findFirst()
+                                .orElseThrow()
+                                .get(Kinds.HOST));
+        boolean intact =
+                BackupSpec.of(observed).exports(context.ownership().topology()).equals(file);
+        return new Observed.Present(
+                intact ? observed : observed.with(STATUS, Values.text("credentials differ")), outputs);
+    }
+
+    /** Marks every string as sensitive, unless a spec has it in clear. */
+    private static Value hide(Value value, List<Entries> specs) {
+        if (value instanceof Value.Text(String text)) {
+            return specs.stream().flatMap(OpaqueValues::texts).anyMatch(text::equals)
+                    ? value
+                    : new Value.Secret(value, OBSERVED);
+        }
+        return OpaqueValues.mapElements(value, element -> hide(element, specs));
+    }
+
+    @Override
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        Address address = create.address();
+        boolean isNew = context.change(address) instanceof Change.Create
+                && (!context.isStored(address) || context.isPending(address));
+        return List.of(new OpenRepository(address, create.after(), isNew), configure(address, create.after()));
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return List.of(
+                new OpenRepository(update.address(), update.after(), false),
+                configure(update.address(), update.after()));
+    }
+
+    @Override
+    protected Step configure(Address address, Entries spec) {
+        return new InstallBackupTimer(address, hostOf(address, spec), spec);
+    }
+
+    @Override
+    protected Step remove(Address address, Entries spec) {
+        return new RemoveBackupTimer(
+                address, hostOf(address, spec), BackupSpec.of(spec).volume());
+    }
+
+    @Override
+    public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
+        if (command.line().startsWith(Command.quoteAll(List.of("sh", "-c", OpenRepository.SCRIPT)))) {
+            return Optional.of(new CommandResult(0, "[]\n", ""));
+        }
+        Matcher timer = TIMER.matcher(command.line());
+        return timer.find()
+                ? BackupRecord.simulate(command, timer.group(1), files)
+                        .or(() -> new TimerCommands(BackupScript.timerOf(timer.group(1))).simulate(command, files))
+                : Optional.empty();
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of(
+                "open-repository", OpenRepository.class,
+                "install-backup-timer", InstallBackupTimer.class,
+                "remove-backup-timer", RemoveBackupTimer.class,
+                "run-backup", RunBackup.class);
+    }
+
+    record InstallBackupTimer(Address address, Address target, Entries spec) implements Step {
+        @Override
+        public String title() {
+            return "Install the backup timer of volume " + BackupSpec.of(spec).volume() + " on " + target.label();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            BackupSpec backup = BackupSpec.of(context.resolve(spec));
+            context.connect(target)
+                    .upload(
+                            backup.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8),
+                            BackupScript.environmentOf(backup.volume()),
+                            "0600");
+            new BackupType().install(context, address, spec);
+            return Entries.NONE;
+        }
+    }
+
+    record RemoveBackupTimer(Address address, Address target, String volume) implements Step {
+        @Override
+        public String title() {
+            return "Remove the backup timer of volume " + volume + " from " + target.label();
+        }
+
+        @Override
+        public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+            new TimerCommands(BackupScript.timerOf(volume)).install(context.connect(target), target, List.of());
+            return Entries.NONE;
+        }
+    }
+}

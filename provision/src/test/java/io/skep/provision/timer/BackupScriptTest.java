@@ -1,0 +1,224 @@
+package io.skep.provision.timer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Cron;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.LocalShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the backup scripts in a local shell, with the real restic unless a test needs it to fail, and a stub for the engine. */
+class BackupScriptTest {
+
+    private static final String VOLUME = "root/volumes/db";
+    private static final String TIMER = "sh etc/skep/timers/volume-db.backup";
+    private static final Entries STOP = Entries.NONE.with("stop", Values.bool(true));
+
+    @TempDir
+    private Path directory;
+
+    private LocalShell shell;
+
+    @BeforeEach
+    void createHost() throws Exception {
+        shell = new LocalShell(directory);
+        shell.stub("sleep", "");
+        shell.stub("docker", """
+                cd "$(dirname "$0")"
+                case "$*" in
+                  info*) echo "$PWD/root" ;;
+                  ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n' ;;
+                  ps*) [ ! -e running ] || echo task1 ;;
+                  exec*) shift 2; cd root/volumes/db/_data; "$@" ;;
+                  stop*) rm running; echo stop $(ls root/volumes/db) >> calls ;;
+                  start*) echo "$@" $(ls root/volumes/db) >> calls ;;
+                esac""");
+        run("mkdir -p etc/skep/timers var/lib/skep/timers/volume-db.backup " + VOLUME + "/_data; touch running; cd "
+                + VOLUME + "; echo row > _data/table; ln -s 7 skep-copy");
+    }
+
+    @Test
+    void backs_up_after_the_command_and_forgets_only_its_own_snapshots() throws Exception {
+        BackupSpec spec = install(STOP.with("command", Values.texts(List.of("sh", "-c", "echo 'a $dump' > dump")))
+                .with("keep", Entries.NONE.with("last", Values.number(1))));
+        assertThat(open(spec).output()).isEqualTo("initialized\n");
+        restic("backup --host shop --tag other " + VOLUME + "/_data");
+        restic("backup --host shop --tag db --time '2020-01-02 03:04:05' calls running");
+
+        run(TIMER + " now");
+
+        String snapshots = open(spec).output();
+        assertThat(snapshots).containsOnlyOnce("short_id").doesNotContain("initialized");
+        assertThat(OpenRepository.newestIn(snapshots).orElseThrow())
+                .isAfterOrEqualTo(record().lastGood().orElseThrow());
+        assertThat(record().failure()).isEmpty();
+        restic("restore --tag db --target restored latest");
+        assertThat(run("cd restored; find . | sort; cat _data/dump").lines())
+                .containsExactly(".", "./_data", "./_data/dump", "./_data/table", "a $dump");
+        assertThat(restic("snapshots --no-lock")).contains("other");
+        assertThat(run("cat calls").lines())
+                .containsExactly("stop skep-copy stopped", "start plain _data skep-copy stopped");
+        assertThat(open(BackupSpec.of(spec("other", Entries.NONE))))
+                .isEqualTo(new LocalShell.Result(1, "wrong password or no key found\n"));
+    }
+
+    @Test
+    void the_timer_never_initializes_a_repository() throws Exception {
+        install(Entries.NONE);
+
+        assertThat(failure()).contains("restic unlock", "unable to open config file");
+        assertThat(directory.resolve("repository")).doesNotExist();
+    }
+
+    @Test
+    void a_repository_that_cannot_be_looked_at_is_not_initialized() throws Exception {
+        shell.stub("restic", "echo $1 >> calls; echo 'Fatal: unable to open config file: no such host' >&2; exit 1");
+
+        assertThat(open(install(Entries.NONE)).output()).isEqualTo("unable to open config file: no such host\n");
+        assertThat(run("cat calls")).isEqualTo("snapshots\n");
+    }
+
+    @Test
+    void an_incomplete_copy_or_a_failed_command_is_not_backed_up() throws Exception {
+        stubRestic("touch " + directory + "/backed-up");
+        install(Entries.NONE.with("command", Values.texts(List.of("sh", "-c", "exit 4"))));
+        assertThat(failure()).isEqualTo("the command exited with 4 in task1");
+        for (String change : List.of("ln -sfn 0", "rm")) {
+            run(change + " " + VOLUME + "/skep-copy");
+            assertThat(failure()).isEqualTo("this host has no complete copy of the volume");
+        }
+        assertThat(directory.resolve("backed-up")).doesNotExist();
+
+        assertThat(run("rm running; ln -s 1 " + VOLUME + "/skep-copy; " + TIMER + " now"))
+                .contains("no task is running");
+        assertThat(directory.resolve("backed-up")).exists();
+        assertThat(record().failure()).isEmpty();
+    }
+
+    @Test
+    void a_failure_or_a_signal_returns_the_data_and_prunes_nothing() throws Exception {
+        install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
+        run(BackupRecord.seedCommand("db", Optional.of(Instant.EPOCH)).line());
+        for (Map.Entry<String, String> fault : Map.of(
+                        "exit 3",
+                        "the snapshot is incomplete, because some files could not be read",
+                        "echo 'Fatal: full'; echo more; exit 1",
+                        "restic backup: Fatal: full",
+                        "kill $(cat " + directory + "/pid)",
+                        "it was interrupted")
+                .entrySet()) {
+            stubRestic(fault.getKey());
+
+            assertThat(failure()).isEqualTo(fault.getValue());
+            assertThat(directory.resolve(VOLUME + "/_data/table")).exists();
+            assertThat(record().lastGood()).contains(Instant.EPOCH);
+        }
+        assertThat(directory.resolve("forgot")).doesNotExist();
+    }
+
+    @Test
+    void after_a_power_loss_the_next_minute_returns_the_data() throws Exception {
+        install(STOP);
+        stubRestic("cd " + directory + "; " + TIMER + "; ls " + VOLUME + " > during; kill -9 $(cat pid)");
+        assertThat(failure()).isEqualTo("it was interrupted");
+        assertThat(run("cat during; ls " + VOLUME)).doesNotContain("_data");
+
+        run("rm -r run; " + TIMER);
+
+        assertThat(directory.resolve(VOLUME + "/_data/table")).exists();
+        assertThat(record().failure()).contains("it was interrupted");
+    }
+
+    @Test
+    void waits_for_the_lock_of_a_shared_repository_and_records_without_a_disk() throws Exception {
+        install(Entries.NONE);
+        stubRestic("[ -e tried ] || { touch tried; echo 'repository is already locked'; exit 11; }");
+        shell.stub("ln", "case $4 in */skep/timers/*) exit 1 ;; esac; exec /bin/ln \"$@\"");
+
+        run(TIMER + " now");
+
+        assertThat(record().lastGood()).isPresent();
+    }
+
+    @Test
+    void a_backup_is_late_an_hour_after_its_time_unless_one_has_been_running_for_less_than_a_day() {
+        Cron daily = Cron.parse("@daily", "UTC");
+        Instant due = Instant.EPOCH.plus(Duration.ofDays(1));
+
+        assertThat(BackupRecord.parse("installed 5").missed(daily, due.plusSeconds(3600)))
+                .isEmpty();
+        assertThat(BackupRecord.parse("installed 5").missed(daily, due.plusSeconds(3601)))
+                .contains(due);
+        assertThat(BackupRecord.parse("installed 5\ngood 86400").missed(daily, due.plusSeconds(3601)))
+                .isEmpty();
+        assertThat(BackupRecord.parse("good 5\nrunning 86400").missed(daily, due.plusSeconds(3601)))
+                .isEmpty();
+        assertThat(BackupRecord.parse("good 5\nrunning 86400").missed(daily, due.plusSeconds(86401)))
+                .contains(due);
+    }
+
+    private Entries spec(String password, Entries fields) {
+        return fields.with("volume", Values.text("db"))
+                .with("schedule", Values.text("0 0 29 2 *"))
+                .with("repository", Values.text(directory + "/repository"))
+                .with("password", Values.text(password));
+    }
+
+    private BackupSpec install(Entries fields) throws IOException {
+        BackupSpec spec = BackupSpec.of(spec("it's\n$ecret", fields));
+        assertThat(BackupSpec.of(BackupSpec.parseExports(spec.exports("shop"))).password())
+                .isEqualTo(spec.password());
+        Files.writeString(Path.of(relocated(BackupScript.environmentOf("db"))), spec.exports("shop"));
+        Files.writeString(
+                directory.resolve("etc/skep/timers/volume-db.backup"),
+                relocated(TimerFile.render(BackupScript.of(spec))));
+        Files.writeString(directory.resolve("calls"), "");
+        return spec;
+    }
+
+    private void stubRestic(String backup) throws IOException {
+        shell.stub("restic", "case $1 in backup) " + backup + " ;; forget) touch " + directory + "/forgot ;; esac");
+    }
+
+    private LocalShell.Result open(BackupSpec spec) throws Exception {
+        Command command = OpenRepository.command(spec, "shop");
+        Files.write(directory.resolve("input"), command.input().orElseThrow());
+        return shell.run(command.line() + " < input");
+    }
+
+    private String restic(String arguments) throws Exception {
+        return run(". " + BackupScript.environmentOf("db") + "; restic --no-cache " + arguments);
+    }
+
+    private String failure() throws Exception {
+        assertThat(shell.run("echo $$ > pid; exec " + TIMER + " now").exit()).isNotZero();
+        return record().failure().orElseThrow();
+    }
+
+    private BackupRecord record() throws Exception {
+        return BackupRecord.parse(run(BackupRecord.readCommand("db").line()));
+    }
+
+    private String run(String script) throws Exception {
+        LocalShell.Result result = shell.run(relocated(script));
+        assertThat(result.exit()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    private String relocated(String script) {
+        return script.replaceAll("/(etc|run|var)/", directory + "/$1/");
+    }
+}
