@@ -1,5 +1,10 @@
 package io.skep.cli.acceptance;
 
+import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Set;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -23,6 +28,12 @@ import java.util.function.Supplier;
  */
 final class BalancedClients implements AutoCloseable {
 
+    private static final Pattern STORED = Pattern.compile("stored (\\w+) +(\\d+)\n");
+    private static final Pattern WRITE = Pattern.compile("w\\d+");
+
+    /** A write that found the log shorter than the write before had left it. */
+    record Rewind(Instant time, String from, int linesBefore, String to, int linesAfter) {}
+
     private final RandomLab lab;
     private final Supplier<List<String>> hosts;
     private final Map<Integer, String> lastHost = new ConcurrentHashMap<>();
@@ -30,7 +41,10 @@ final class BalancedClients implements AutoCloseable {
     private final Map<String, String> writes = new ConcurrentHashMap<>();
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger nextWrite = new AtomicInteger();
+    private final List<Rewind> rewinds = new CopyOnWriteArrayList<>();
     private final List<BackgroundPoller<Boolean>> pollers;
+    private String lastWriter = "";
+    private int lastLines;
 
     BalancedClients(RandomLab lab, Supplier<List<String>> hosts) {
         this.lab = lab;
@@ -50,6 +64,15 @@ final class BalancedClients implements AutoCloseable {
         return Map.copyOf(writes);
     }
 
+    List<Rewind> rewinds() {
+        return List.copyOf(rewinds);
+    }
+
+    /** Returns the writes in a log. On a full disk, a write can end before its line does. */
+    static Set<String> writesIn(String log) {
+        return WRITE.matcher(log).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
     int requests() {
         return requests.get();
     }
@@ -64,13 +87,21 @@ final class BalancedClients implements AutoCloseable {
         return answered;
     }
 
-    private boolean write() {
+    /** Writes one at a time, so that each acknowledgement reports a longer log than the one before. */
+    synchronized boolean write() {
         String value = "w" + nextWrite.incrementAndGet();
-        Optional<String> reply =
-                get(RandomLab.DB_PORT, "/cgi-bin/put?" + value).filter(text -> text.startsWith("stored "));
-        reply.ifPresent(
-                text -> writes.put(value, text.substring("stored ".length()).strip()));
-        return reply.isPresent();
+        Matcher reply = STORED.matcher(get(RandomLab.DB_PORT, "/cgi-bin/put?" + value).orElse(""));
+        if (!reply.lookingAt()) {
+            return false;
+        }
+        int lines = Integer.parseInt(reply.group(2));
+        if (lines <= lastLines) {
+            rewinds.add(new Rewind(Instant.now(), lastWriter, lastLines, reply.group(1), lines));
+        }
+        lastWriter = reply.group(1);
+        lastLines = lines;
+        writes.put(value, lastWriter);
+        return true;
     }
 
     /** Tries the hosts twice over, because a task can move to a host that was just tried. */

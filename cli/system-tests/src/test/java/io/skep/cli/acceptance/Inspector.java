@@ -33,6 +33,7 @@ final class Inspector {
     private final EngineEvents events;
     private final BalancedClients clients;
     private final BiConsumer<String, String> violated;
+    private final VolumeInspector volume;
     private final Set<String> erased = new HashSet<>();
     private final Set<String> leftBehind = new HashSet<>();
 
@@ -41,6 +42,7 @@ final class Inspector {
         this.events = events;
         this.clients = clients;
         this.violated = violated;
+        this.volume = new VolumeInspector(lab, events, clients, violated);
     }
 
     /** Checks a command that ran with {@code -json} to its end. */
@@ -89,7 +91,12 @@ final class Inspector {
         if (calm) {
             checkRequests(episode);
         }
-        checkWrites(episode, calm);
+        String holder = episode.shapeAt(after.time()).setting("holder-data");
+        if (holder.isEmpty()) {
+            checkWrites(episode, calm);
+        } else {
+            volume.check(episode, holder);
+        }
         episode.before().machines().forEach((host, id) -> {
             if (!id.equals(after.machines().get(host))
                     && !episode.vanished().contains(host)
@@ -130,10 +137,7 @@ final class Inspector {
         Map<String, String> writes = clients.writes();
         Set<String> stored = new HashSet<>();
         for (String host : new TreeSet<>(writes.values())) {
-            lab.attempt(host, "cat /var/lib/docker/volumes/*/_data/log")
-                    .text()
-                    .lines()
-                    .forEach(stored::add);
+            stored.addAll(BalancedClients.writesIn(lab.attempt(host, "cat /var/lib/docker/volumes/*/_data/log").text()));
         }
         List<String> lost = writes.keySet().stream()
                 .filter(write -> !stored.contains(write) && erased.add(write))
@@ -144,7 +148,7 @@ final class Inspector {
             violated.accept("NoWriteLost", lost.size() + " writes are in no volume, such as " + lost.getFirst());
         }
         Set<String> served =
-                clients.get(RandomLab.DB_PORT, "/log").orElse("").lines().collect(Collectors.toSet());
+                BalancedClients.writesIn(clients.get(RandomLab.DB_PORT, "/log").orElse(""));
         List<String> parted = writes.keySet().stream()
                 .filter(write -> !served.contains(write) && leftBehind.add(write))
                 .toList();

@@ -86,6 +86,22 @@ class InspectorTest {
 
     @Test
     @Order(3)
+    void notices_a_declared_volume_that_loses_writes() throws Exception {
+        run.perform(Operation.apply(SHAPE.with("holder-data", "alpha")));
+        // The writes that the first test erased are missing from the volume too.
+        newlyViolated();
+        on("alpha", ": >/var/lib/docker/volumes/data/_data/log");
+
+        run.inspect(false);
+
+        assertThat(run.violations().stream().skip(known))
+                .anyMatch(violation -> violation.contains("ran on an empty or partial copy"))
+                .anyMatch(violation -> violation.contains("alpha lacks"));
+        assertThat(newlyViolated()).containsOnly("VolumesComplete");
+    }
+
+    @Test
+    @Order(4)
     void notices_harm_to_nodes() throws Exception {
         on("alpha", "for node in charlie delta; do docker node update --availability drain $node; done");
         on("bravo", "systemctl stop docker.socket docker");

@@ -23,10 +23,10 @@ record RandomLab(long seed) implements TopologyShape.Platform {
 
     private static final String WEB = "mkdir /tmp/www && cat /page /run/secrets/token >/tmp/www/index.html;";
 
-    /** Acknowledges a write with the name of its node, and only once it is in the volume. */
+    /** Acknowledges a write with the name of its node and the length of the log, and only once it is in the volume. */
     private static final String DB =
             "mkdir -p /tmp/www/cgi-bin && cd /tmp/www && ln -s /data/log log && printf '%s\\\\n'"
-                    + " '#!/bin/sh' 'echo $QUERY_STRING >>/data/log && echo && echo stored $NODE' >cgi-bin/put"
+                    + " '#!/bin/sh' 'echo $QUERY_STRING >>/data/log && echo && echo stored $NODE $(wc -l </data/log)' >cgi-bin/put"
                     + " && chmod +x cgi-bin/put &&";
 
     String name() {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs {@link LongScenarios} on real hosts. {@code -Dskep.seed=S} sets the first seed, {@code -Dskep.runs=N} the
  * number of seeds and {@code -Dskep.edits=N} their length. {@code -Dskep.scenario=FILE} runs the operations in a file instead.
+ * Odd seeds declare the database's volume.
  */
 @Tag("slow")
 @Tag("random")
@@ -33,7 +34,7 @@ class RandomRealRunsTest {
     void the_guarantees_hold_on_real_hosts(long seed) throws Exception {
         String file = System.getProperty("skep.scenario", "");
         Scenario scenario = file.isEmpty()
-                ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", 25))
+                ? LongScenarios.scenario(seed, Integer.getInteger("skep.edits", LongScenarios.EDITS), seed % 2 != 0)
                 : Scenario.parse(Files.readString(Path.of(file)));
         RandomLab lab = new RandomLab(seed);
         Path directory = Files.createTempDirectory(

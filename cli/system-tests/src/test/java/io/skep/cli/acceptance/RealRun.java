@@ -1,5 +1,6 @@
 package io.skep.cli.acceptance;
 
+import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import io.skep.cli.simulated.Operation;
@@ -31,6 +32,7 @@ import tools.jackson.databind.node.MissingNode;
 final class RealRun implements AutoCloseable {
 
     private static final int MAX_ATTEMPTS = 3;
+    private static final String REPLACE = "-replace=volume.data";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
@@ -51,6 +53,7 @@ final class RealRun implements AutoCloseable {
     private final Map<String, String> environment = new HashMap<>(TopologyShape.ENVIRONMENT);
     private TopologyShape shape = TopologyShape.parse("");
     private Episode episode = new Episode(shape, SwarmSnapshot.empty());
+    private boolean advisedToReplace;
     private int commands;
     private int reported;
 
@@ -128,7 +131,9 @@ final class RealRun implements AutoCloseable {
     private Optional<Result> apply(Operation operation) throws Exception {
         Files.writeString(project.resolve("main.hcl"), shape.toHcl(lab));
         Instant start = Instant.now();
-        RunningProcess apply = skep().start("apply", "-auto-approve", "-json");
+        RunningProcess apply = advisedToReplace
+                ? skep().start("apply", "-auto-approve", "-json", REPLACE)
+                : skep().start("apply", "-auto-approve", "-json");
         try {
             if (!operation.faults().isEmpty()) {
                 SplittableRandom random =
@@ -147,6 +152,7 @@ final class RealRun implements AutoCloseable {
             }
             Result result = finished(apply, kill ? "killed apply" : "apply");
             episode.applies().add(new Episode.Apply(start, shape, impact(result.text())));
+            advisedToReplace = result.text().contains(VolumeMonitor.LOST) && result.text().contains(REPLACE);
             if (kill) {
                 return Optional.empty();
             }

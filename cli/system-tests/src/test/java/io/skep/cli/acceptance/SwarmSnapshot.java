@@ -1,5 +1,6 @@
 package io.skep.cli.acceptance;
 
+import java.util.stream.Collectors;
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.simulated.TopologyShape;
 import java.time.Instant;
@@ -112,7 +113,10 @@ record SwarmSnapshot(
                     "service " + name,
                     service.at("/Spec/Mode").has("Global") ? tasks.replaceFirst("^(\\d+)/\\1$", "global") : tasks,
                     task.at("/ContainerSpec/Image").asString(""),
-                    "where=" + task.at("/Placement/Constraints/0").asString("").replace(" ", ""),
+                    "where=" + task.at("/Placement/Constraints").valueStream()
+ .map(constraint -> constraint.asString().replace(" ", ""))
+ .filter(constraint -> !constraint.startsWith("node.labels.io.skep.volume."))
+ .collect(Collectors.joining()),
                     "volume=" + task.at("/ContainerSpec/Mounts/0/Source").asString("")));
         }
         return lines.stream().sorted().toList();

@@ -146,7 +146,7 @@ final class PlacementScenarios {
         });
     }
 
-    private static boolean satisfies(TopologyShape shape, String host, String constraint) {
+    static boolean satisfies(TopologyShape shape, String host, String constraint) {
         if (constraint.isEmpty()) {
             return true;
         }

@@ -86,6 +86,19 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_in_the_long_runs_with_a_declared_volume() throws Exception {
+        runSeries(new Series(
+                "long declared",
+                seed -> LongScenarios.scenario(seed, LongScenarios.EDITS, true),
+                Math.min(Math.ceilDiv(RUNS, 300), 500)));
+    }
+
+    @Test
+    void invariants_hold_while_declared_volumes_move() throws Exception {
+        runSeries(new Series("moving", VolumeScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }

@@ -58,6 +58,10 @@ public record Scenario(List<Operation> operations) {
                     onKill.run();
                 }
                 Optional<Violation> violation = checkInvariants(invariants, trial, result);
+                Optional<Operation> consent = AdviceWorks.consentToEmptyVolumes(result);
+                if (violation.isEmpty() && consent.isPresent()) {
+                    violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
+                }
                 if (violation.isPresent()) {
                     return violation;
                 }
@@ -97,6 +101,13 @@ public record Scenario(List<Operation> operations) {
             Optional<Violation> violation = checkInvariants(invariants, trial, result);
             if (violation.isPresent()) {
                 return violation;
+            }
+            Optional<Operation> consent = AdviceWorks.consentToEmptyVolumes(result);
+            if (consent.isPresent()) {
+                violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
+                if (violation.isPresent()) {
+                    return violation;
+                }
             }
             result = trial.perform(operation);
         }

@@ -110,12 +110,31 @@ public record TopologyShape(
         return "image-" + (settings.containsKey("image-" + host) ? host : hosts.get(host));
     }
 
-    /** Returns the options that the settings {@code target} and {@code destroy} stand for. */
+    /** Returns the host of each declared volume, from settings such as {@code holder-data=alpha}. */
+    public SortedMap<String, String> volumes() {
+        SortedMap<String, String> volumes = new TreeMap<>();
+        settings.subMap("holder-", "holder.").forEach((key, host) -> volumes.put(key.split("-", 2)[1], host));
+        return volumes;
+    }
+
+    /** Returns the names of the volumes that a service mounts, or the path of its bind mount. */
+    List<String> mounts(String service) {
+        return list("volume-" + service);
+    }
+
+    private List<String> list(String key) {
+        return settings.containsKey(key) ? List.of(setting(key).split(",")) : List.of();
+    }
+
+    /** Returns the options that the settings {@code target}, {@code exclude}, {@code replace} and {@code destroy} stand for. */
     public PlanOptions planOptions() {
         return new PlanOptions(
-                settings.containsKey("target") ? List.of(setting("target")) : List.of(),
-                settings.containsKey("destroy"),
-                false);
+                list("target"),
+                list("exclude"),
+                list("replace"),
+                settings.containsKey("destroy") ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.NORMAL,
+                false,
+                true);
     }
 
     /** Returns the number of managers. */
@@ -219,7 +238,7 @@ public record TopologyShape(
                 }
             }
             if (settings.containsKey("batch")) {
-                text.append("  upgrade { batch = %s }\n".formatted(settings.get("batch")));
+                text.append("  upgrade { batch = %s %s}\n".formatted(setting("batch"), render(" canary = [\"%s\"] ", "canary")));
             }
             text.append(render("  rotate { ca = %s }\n", "swarm_ca"));
             text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
@@ -237,6 +256,7 @@ public record TopologyShape(
                 secret "token" { value = "${var.password}%s" }
                 """, "token"));
             text.append(render(SettingScenarios.SCHEDULED, "schedule"));
+            volumes().forEach((name, host) -> text.append("volume \"%s\" { host = host.%s }\n".formatted(name, host)));
             services.forEach((name, size) -> text.append(renderService(name, size, platform)));
         }
         return text.toString();
@@ -254,10 +274,14 @@ public record TopologyShape(
     private String renderService(String name, String size, Platform platform) {
         List<String> lines = new ArrayList<>(List.of(
                 "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
-        String mountType = setting("volume-" + name).startsWith("/") ? "bind" : "volume";
         lines.add(render("constraints = [\"%s\"]", "where-" + name));
-        lines.add(render(
-                "mount { type = \"" + mountType + "\"  source = \"%s\"  target = \"/data\" }", "volume-" + name));
+        for (String source : mounts(name)) {
+            lines.add("mount { type = \"%s\"  source = \"%s\"  target = \"/%s\" }"
+                    .formatted(
+                            source.startsWith("/") ? "bind" : "volume",
+                            source,
+                            source.equals(mounts(name).getFirst()) ? "data" : source + "2"));
+        }
         lines.add(render("port { target = 80  published = %s  mode = \"host\" }", "port-" + name));
         lines.add(render("resources {\n reservations { memory = \"%s\" }\n}", "memory-" + name));
         lines.add(size.equals("global") ? "" : render("max_per_node = %s", "max-" + name));

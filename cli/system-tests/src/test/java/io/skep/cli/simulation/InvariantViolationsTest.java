@@ -1,5 +1,8 @@
 package io.skep.cli.simulation;
 
+import io.skep.cli.simulated.invariants.VolumesComplete;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.data.SimulatedVolumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.DisruptionMonitor;
@@ -34,6 +37,8 @@ class InvariantViolationsTest {
 
     private static final Operation APPLY = Operation.apply(
             TopologyShape.parse("alpha=manager bravo=manager charlie=manager delta=worker :version=28.5"));
+
+    private static final String DATA = SimulatedVolumes.dataFile("data");
 
     private final SimulationHarness harness = new SimulationHarness("broken");
     private final List<Invariant> invariants = Invariant.all();
@@ -81,6 +86,49 @@ class InvariantViolationsTest {
         harness.perform(Operation.apply(TopologyShape.parse(shape + " :tier-bravo=a")));
         // The first plan stands in for one that foresees nothing.
         assertThat(violatedInvariants(successfulRun)).contains("ImpactIsUpperBound");
+    }
+
+    private void declareVolumeOnDelta() throws InterruptedException {
+        Operation declare =
+                Operation.apply(TopologyShape.parse(APPLY.argument() + " +db=1 :volume-db=data :holder-data=delta"));
+        assertThat(violatedInvariants(harness.perform(declare))).isEmpty();
+        assertThat(harness.world().file("delta", DATA).orElseThrow()).startsWith("1\n2\n");
+    }
+
+    @Test
+    void detects_a_declared_volume_without_a_complete_copy() throws InterruptedException {
+        declareVolumeOnDelta();
+
+        harness.world().write("delta", DATA, "1\n");
+
+        assertThat(violatedInvariants(successfulRun)).containsExactly("VolumesComplete");
+        assertThat(harness.volumes().violation()).get().asString().startsWith("no host has every write to data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"an empty", "a partial"})
+    void detects_a_task_on_an_incomplete_copy(String copy) throws InterruptedException {
+        declareVolumeOnDelta();
+
+        harness.world().write("bravo", DATA, harness.world().file("delta", DATA).orElseThrow());
+        harness.world().write("delta", DATA, copy.equals("an empty") ? "" : "1\n");
+
+        assertThat(violatedInvariants(successfulRun)).containsExactly("VolumesComplete");
+        assertThat(harness.volumes().violation()).get().asString().startsWith("a task on delta runs on " + copy);
+    }
+
+    @Test
+    void detects_an_empty_volume_in_place_of_a_lost_one_without_consent() throws InterruptedException {
+        declareVolumeOnDelta();
+        assertThat(violatedInvariants(harness.perform(new Operation("vanish", "delta", 0, ""))))
+                .isEmpty();
+
+        String bravo = harness.world().engine("bravo").member().nodeId();
+        harness.world().swarms().forEach(swarm -> swarm.byHand(
+                "nodes", bravo, node -> node.withObject("/Spec/Labels").put(LocalVolumeSpec.gate("data"), "true")));
+
+        assertThat(new VolumesComplete().findViolation(harness, successfulRun))
+                .get().asString().startsWith("a task on bravo runs on an empty");
     }
 
     @Test

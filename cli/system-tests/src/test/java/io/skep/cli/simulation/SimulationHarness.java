@@ -1,5 +1,6 @@
 package io.skep.cli.simulation;
 
+import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.components.Components;
 import io.skep.cli.simulated.CompetingProcess;
 import io.skep.cli.simulated.DisruptionMonitor;
@@ -67,19 +68,13 @@ public final class SimulationHarness implements AutoCloseable {
     public static final Ownership OWNER = new Ownership(TopologyShape.TOPOLOGY, LINEAGE);
     public static final String FOREIGN_HOST = "zulu";
 
-    private static final Components COMPONENTS = Components.real();
+    private static final Components COMPONENTS = ParsedShapes.COMPONENTS;
     private static final ResourceTypes TYPES = COMPONENTS.types();
     private static final StoredJson STORED_JSON = new StoredJson(new SecretDigest(LINEAGE), TYPES);
-    private static final Path DIRECTORY = Path.of("/simulated");
     /** A directory on the real disk, because certificates are stored as files. */
     private static final Path TEMP_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final TopologyShape EMPTY_SHAPE = TopologyShape.parse("");
-
-    private static final int MAX_CACHED_TOPOLOGIES = 2_000;
-
-    /** Caches parsed topologies, because the simulations use the same ones repeatedly. */
-    private static final Map<TopologyShape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
 
     private final FakePace clock = new FakePace();
     private final MemoryStore store = new MemoryStore(STORED_JSON);
@@ -87,6 +82,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final SimulatedWorld world;
     private final UnlockKeyOperator keeper;
     private final DisruptionMonitor disruptions;
+    private final VolumeMonitor volumes;
     private final ForeignNetworks foreignNetworks;
     private final CompetingProcess rival = new CompetingProcess();
     private final List<String> messages = new ArrayList<>();
@@ -100,6 +96,10 @@ public final class SimulationHarness implements AutoCloseable {
     private boolean faultFree = true;
     private StopSignal stop = new StopSignal();
     private String stopAt = "";
+    private Operation current = Operation.apply(EMPTY_SHAPE);
+
+    /** The shape's setting {@code aim}, which holds the kill and the faults back until a step whose ID ends with it. */
+    private String aim = "";
 
     /**
      * Creates a world that contains only one foreign machine.
@@ -112,6 +112,7 @@ public final class SimulationHarness implements AutoCloseable {
         this.world = SimulatedWorld.inMemory(dataDirectory, clock, new RequestInterceptor());
         this.keeper = new UnlockKeyOperator(world);
         this.disruptions = new DisruptionMonitor(world);
+        this.volumes = new VolumeMonitor(world);
         this.foreignNetworks = new ForeignNetworks(world);
         HostTag foreign = new HostTag(
                 new Ownership(TopologyShape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN_HOST), FOREIGN_HOST);
@@ -158,6 +159,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public SimulatedWorld world() {
         return world;
+    }
+
+    public VolumeMonitor volumes() {
+        return volumes;
     }
 
     public MemoryStore store() {
@@ -222,7 +227,7 @@ public final class SimulationHarness implements AutoCloseable {
             }
             case "save" ->
                 rival.savePlan(new PlanOperation(operationContext())
-                        .run(cachedTopology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
+                        .run(ParsedShapes.topology(TopologyShape.parse(operation.argument())), PlanOptions.DEFAULT)
                         .plan());
             case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
             case "repair" -> world.repair();
@@ -256,6 +261,7 @@ public final class SimulationHarness implements AutoCloseable {
             case "disk" -> world.fillDisk(host, true);
             default -> throw new IllegalArgumentException("unknown operation: " + verb);
         }
+        volumes.afterFault();
     }
 
     /** Creates the plan for a process, or the diagnostics that explain why there is none. */
@@ -269,7 +275,7 @@ public final class SimulationHarness implements AutoCloseable {
     private RunResult runProcess(Operation operation, TopologyShape shape, PlanOptions options)
             throws InterruptedException {
         return runProcess(operation, Optional.of(shape), (operationContext, _) -> {
-            PlanResult planResult = new PlanOperation(operationContext).run(cachedTopology(shape), options);
+            PlanResult planResult = new PlanOperation(operationContext).run(ParsedShapes.topology(shape), options);
             return new PlanAttempt(
                     planResult.plan(),
                     planResult.diagnostics().list().stream()
@@ -281,12 +287,15 @@ public final class SimulationHarness implements AutoCloseable {
 
     private RunResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanSource planSource)
             throws InterruptedException {
-        life = operation.kill() != 0 ? ProcessLifetime.killedAt(operation.kill()) : ProcessLifetime.unlimited();
-        faults = operation.faults().isEmpty() ? Fate.NONE : new HostFaults(operation.faults(), "", world, clock);
-        store.attach(life);
+        aim = shape.map(desired -> desired.setting("aim")).orElse("");
+        current = operation;
+        if (aim.isEmpty()) {
+            startFaults();
+        }
         stop = new StopSignal();
         faultFree &= operation.kill() == 0 && operation.faults().isEmpty();
         disruptions.startProcess(shape);
+        volumes.startProcess(shape);
         running = true;
         Optional<State> priorState = store.load();
         Instant start = clock.now();
@@ -299,6 +308,7 @@ public final class SimulationHarness implements AutoCloseable {
             PlanAttempt attempt = planSource.createPlan(operationContext, operation);
             plan = attempt.plan();
             keeper.respondTo(attempt.diagnostics());
+            volumes.planned(plan, attempt.diagnostics());
             if (plan.isPresent()) {
                 applyResult =
                         Optional.of(new ApplyOperation(operationContext, stop, preflight(operation)).run(plan.get()));
@@ -337,27 +347,16 @@ public final class SimulationHarness implements AutoCloseable {
                 false);
     }
 
+    private void startFaults() {
+        aim = "";
+        life = current.kill() != 0 ? ProcessLifetime.killedAt(current.kill()) : ProcessLifetime.unlimited();
+        faults = current.faults().isEmpty() ? Fate.NONE : new HostFaults(current.faults(), "", world, clock);
+        store.attach(life);
+    }
+
     /** Returns the IDs of the swarms in which a foreign network was created. */
     public Set<String> swarmsWithForeignNetwork() {
         return foreignNetworks.swarmIds();
-    }
-
-    private static Topology cachedTopology(TopologyShape shape) {
-        if (TOPOLOGIES.size() > MAX_CACHED_TOPOLOGIES) {
-            TOPOLOGIES.clear();
-        }
-        return TOPOLOGIES.computeIfAbsent(shape, SimulationHarness::topology);
-    }
-
-    /** Parses the topology of a shape and adds the configuration that is derived from several blocks. */
-    static Topology topology(TopologyShape shape) {
-        Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
-                .read(DIRECTORY, Map.of("main.hcl", shape.toHcl()), Map.of(), List.of());
-        if (problems.hasErrors()) {
-            throw new IllegalArgumentException(shape.toHcl() + problems.list());
-        }
-        return COMPONENTS.withDerivedConfiguration(topology.orElseThrow(), new Diagnostics());
     }
 
     /**
@@ -384,7 +383,7 @@ public final class SimulationHarness implements AutoCloseable {
 
     public OperationContext operationContext() {
         return new OperationContext(
-                DIRECTORY,
+                ParsedShapes.DIRECTORY,
                 dataDirectory,
                 TYPES,
                 COMPONENTS.rules(),
@@ -405,6 +404,9 @@ public final class SimulationHarness implements AutoCloseable {
         switch (event) {
             case Event.StepStarted(String id, var step) -> {
                 startedStepIds.add(id);
+                if (!aim.isEmpty() && id.endsWith(aim)) {
+                    startFaults();
+                }
                 if (!stopAt.isEmpty() && id.endsWith(stopAt)) {
                     stop.request();
                 }
@@ -448,7 +450,11 @@ public final class SimulationHarness implements AutoCloseable {
                 return;
             }
             life.onEvent();
-            faults.before(host, request);
+            try {
+                faults.before(host, request);
+            } finally {
+                volumes.afterFault();
+            }
             if (store.isLocked() && rival.tryApply(SimulationHarness.this::operationContext)) {
                 violations.add("SingleWriter: a second apply started before " + request + " on " + host);
             }
@@ -489,6 +495,7 @@ public final class SimulationHarness implements AutoCloseable {
                 }
             }
             disruptions.check().ifPresent(excess -> violations.add("WithinBatch: " + excess));
+            volumes.check(request + " on " + host);
             faults.after(host, request);
             life.onEvent();
         }

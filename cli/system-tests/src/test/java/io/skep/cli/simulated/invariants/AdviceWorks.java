@@ -1,5 +1,11 @@
 package io.skep.cli.simulated.invariants;
 
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.Optional;
+import io.skep.cli.simulation.SimulationHarness;
+import io.skep.cli.simulated.Operation;
+import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.UnlockKeyOperator;
@@ -22,6 +28,8 @@ public final class AdviceWorks {
     /** A secret that is not in the topology, so that only the swarm has it. */
     private static final String SECRET = "only-copy";
 
+    private static final Pattern REPLACE = Pattern.compile("-replace=(volume\\.\\w+)");
+
     private final SimulatedWorld world;
     private Set<String> swarmsOnDisk = Set.of();
     private boolean secretMustSurvive;
@@ -38,6 +46,24 @@ public final class AdviceWorks {
 
     public AdviceWorks(SimulatedWorld world) {
         this.world = world;
+    }
+
+    /** Returns the apply that a plan advises when it is refused because volumes are lost. */
+    public static Optional<Operation> consentToEmptyVolumes(SimulationHarness.RunResult refused) {
+        String volumes = refused.planDiagnostics().stream()
+                .filter(text -> text.startsWith(VolumeMonitor.LOST))
+                .flatMap(text -> REPLACE.matcher(text).results())
+                .map(match -> match.group(1))
+                .distinct()
+                .collect(Collectors.joining(","));
+        Operation first = refused.operation();
+        return refused.shape()
+                .filter(_ -> !volumes.isEmpty())
+                .map(shape -> new Operation(
+                        "apply",
+                        Operation.apply(shape.with("replace", volumes)).argument(),
+                        first.kill(),
+                        first.faults()));
     }
 
     /** Notes what a disaster has left, for which skep is not to blame. */

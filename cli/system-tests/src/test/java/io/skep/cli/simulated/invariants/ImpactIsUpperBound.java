@@ -95,12 +95,15 @@ public final class ImpactIsUpperBound implements Invariant {
                     boolean unmounted = !now.isEmpty()
                             && now.stream().noneMatch(task -> task.volumes().contains(volume));
                     boolean saidLost = impact.losses().stream()
-                            .anyMatch(loss -> isAbout(loss.address(), service)
-                                    && loss.volumes().contains(volume));
+                            .anyMatch(loss -> loss.address().equals(Address.of("volume", volume))
+                                    || (isAbout(loss.address(), service)
+                                    && loss.volumes().contains(volume)));
+                    // A declared volume goes with its service, which VolumesComplete checks.
+                    boolean stays = !harness.volumes().follows(volume);
                     boolean saidLeft = impact.leavingData().stream()
                             .anyMatch(named -> isAbout(named.service(), service)
                                     && named.leftBehind().contains(volume));
-                    if (!saidLost && (destroyed || ((left || unmounted) && !saidLeft))) {
+                    if (!saidLost && ((destroyed && stays) || (((left && stays) || unmounted) && !saidLeft))) {
                         return Optional.of(service + " was parted from " + volume + " on " + old.host()
                                 + ", but the impact is " + impact);
                     }

@@ -38,6 +38,7 @@ public interface Invariant {
                 new WithinBatch(),
                 new RefusedEarly(),
                 new AccurateHealthReports(),
-                new ImpactIsUpperBound());
+                new ImpactIsUpperBound(),
+ new VolumesComplete());
     }
 }

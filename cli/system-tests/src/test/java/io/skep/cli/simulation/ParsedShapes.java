@@ -1,0 +1,42 @@
+package io.skep.cli.simulation;
+
+import io.skep.cli.components.Components;
+import io.skep.cli.simulated.TopologyShape;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Turns shapes into topologies, and caches them, because the simulations use the same ones repeatedly. */
+final class ParsedShapes {
+
+    static final Components COMPONENTS = Components.real();
+    static final Path DIRECTORY = Path.of("/simulated");
+
+    private static final int MAX_CACHED = 2_000;
+    private static final Map<String, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
+
+    private ParsedShapes() {}
+
+    /** Returns the topology of a shape, with the configuration that is derived from several blocks. */
+    static Topology topology(TopologyShape shape) {
+        if (TOPOLOGIES.size() > MAX_CACHED) {
+            TOPOLOGIES.clear();
+        }
+        return TOPOLOGIES.computeIfAbsent(shape.toHcl(), ParsedShapes::parse);
+    }
+
+    private static Topology parse(String text) {
+        Diagnostics problems = new Diagnostics();
+        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
+                .read(DIRECTORY, Map.of("main.hcl", text), Map.of(), List.of());
+        if (problems.hasErrors()) {
+            throw new IllegalArgumentException(text + problems.list());
+        }
+        return COMPONENTS.withDerivedConfiguration(topology.orElseThrow(), new Diagnostics());
+    }
+}
