@@ -258,30 +258,30 @@ final class VolumeRoutes {
                 .toList();
     }
 
-    /** The first volume of a group takes all of them along. The others' steps only record the result. */
+    /**
+     * Returns a step for each leg. The first volume of a group takes all of them along, and the others' steps only record the
+     * result. An existing volume is first taken over where it is, because a move looks only for copies that skep has marked.
+     */
     List<Step> steps(Address volume) {
         Group group = groupOf(volume);
         boolean leads = group.volumes().firstKey().equals(volume);
         SortedMap<String, String> names = new TreeMap<>();
-        group.volumes().forEach((address, spec) -> {
-            if (leads || address.equals(volume)) {
-                names.put(address.toString(), spec.name());
-            }
-        });
-        return group.legs().stream()
-                .skip(leads ? 0 : Math.max(0, group.legs().size() - 1))
-                .<Step>map(leg -> PlaceVolume.of(
-                        volume,
-                        leg.to(),
-                        new PlaceVolume.Fields(
-                                names,
-                                leads && leg.moves()
-                                        ? leg.from().stream()
-                                                .map(Address::label)
-                                                .collect(Collectors.joining(" and "))
-                                        : "",
-                                leg.parked(),
-                                unawaited(group))))
-                .toList();
+        group.volumes().forEach((address, spec) -> names.put(address.toString(), spec.name()));
+        SortedMap<String, String> own = new TreeMap<>(names);
+        own.keySet().retainAll(Set.of(volume.toString()));
+        List<Step> steps = new ArrayList<>();
+        if (isKept(volume)
+                && LocalVolumeSpec.before(context, volume).orElseThrow().status() == Status.UNDECLARED
+                && group.legs().stream().anyMatch(Leg::moves)) {
+            steps.add(PlaceVolume.of(volume, holderOf(volume), new PlaceVolume.Fields(own, "", false, List.of())));
+        }
+        for (Leg leg : group.legs()) {
+            String from = leads && leg.moves()
+                    ? leg.from().stream().map(Address::label).collect(Collectors.joining(" and "))
+                    : "";
+            steps.add(PlaceVolume.of(
+                    volume, leg.to(), new PlaceVolume.Fields(leads ? names : own, from, leg.parked(), unawaited(group))));
+        }
+        return steps;
     }
 }

@@ -32,15 +32,18 @@ public final class VolumesAroundHosts implements OrderRule {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address volume : changed) {
             VolumeRoutes.Group group = routes.groupOf(volume);
-            List<Node> steps = graph.steps(volume).stream()
-                    .filter(node -> node.step() instanceof PlaceVolume || node.step() instanceof RestoreVolume)
-                    .toList();
-            Address leader = group.volumes().firstKey();
+            List<Node> steps = legSteps(graph, volume, group);
+            List<Node> leading = legSteps(graph, group.volumes().firstKey(), group);
             boolean ordered = true;
             for (int index = 0; index < steps.size(); index++) {
-                ordered &= leader.equals(volume)
-                        ? orderLeg(graph, context, routes, group.legs().get(index), steps.get(index))
-                        : order(graph, graph.steps(leader).getLast(), steps.get(index));
+                Node step = steps.get(index);
+                ordered &= orderLeg(graph, context, routes, group.legs().get(index), step);
+                if (!leading.equals(steps)) {
+                    // The leader moves this volume between its own steps.
+                    int position = graph.steps(volume).indexOf(step);
+                    ordered &= position == 0 || order(graph, graph.steps(volume).get(position - 1), leading.get(index));
+                    ordered &= order(graph, leading.get(index), step);
+                }
             }
             if (!ordered) {
                 errors.add(Diagnostic.error(
@@ -52,6 +55,14 @@ public final class VolumesAroundHosts implements OrderRule {
             keepBackupUntilMoved(graph, context, volume);
         }
         return errors;
+    }
+
+    /** A volume's last steps are those of its legs. */
+    private static List<Node> legSteps(StepGraph graph, Address volume, VolumeRoutes.Group group) {
+        List<Node> steps = graph.steps(volume).stream()
+                .filter(node -> node.step() instanceof PlaceVolume || node.step() instanceof RestoreVolume)
+                .toList();
+        return steps.subList(Math.max(0, steps.size() - group.legs().size()), steps.size());
     }
 
     private static boolean orderLeg(

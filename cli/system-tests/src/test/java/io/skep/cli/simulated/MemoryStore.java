@@ -47,6 +47,11 @@ public final class MemoryStore implements StateStore {
         locked = false;
     }
 
+    /** Gives the attached process another lifetime. It keeps the lock. */
+    public void limit(ProcessLifetime process) {
+        life = process;
+    }
+
     /** Simulates a faulty store: from now on, every request for the lock succeeds. */
     public void breakLocks() {
         exclusive = false;

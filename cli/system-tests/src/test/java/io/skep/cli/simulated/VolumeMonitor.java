@@ -95,7 +95,7 @@ public final class VolumeMonitor {
     }
 
     /** Notes what a fault has taken since the last check, for which skep is not to blame. */
-    public void afterFault() {
+    public synchronized void afterFault() {
         volumes.forEach((name, volume) -> {
             if (!world.names().containsAll(volume.hosts)) {
                 volume.struck = true;
@@ -105,7 +105,7 @@ public final class VolumeMonitor {
     }
 
     /** Checks each volume, and then lets each running task write. */
-    public void check(String moment) {
+    public synchronized void check(String moment) {
         if (volumes.isEmpty()) {
             return;
         }

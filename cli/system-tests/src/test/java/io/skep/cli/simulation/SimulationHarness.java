@@ -351,7 +351,7 @@ public final class SimulationHarness implements AutoCloseable {
         aim = "";
         life = current.kill() != 0 ? ProcessLifetime.killedAt(current.kill()) : ProcessLifetime.unlimited();
         faults = current.faults().isEmpty() ? Fate.NONE : new HostFaults(current.faults(), "", world, clock);
-        store.attach(life);
+        store.limit(life);
     }
 
     /** Returns the IDs of the swarms in which a foreign network was created. */
