@@ -100,7 +100,7 @@ final class ServiceForecast {
                         .filter(name -> volumes.names().contains(name)
                                 || shares.lostServers(name).findAny().isPresent())
                         .toList(),
-                (!volumes.isEmpty() && mayLeaveData(effects) ? volumes : unmounted()).names(),
+                Stream.concat(volumes.names().stream().filter(_ -> mayLeaveData(effects)), unmounted().names().stream()).distinct().toList(),
                 Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
                         .distinct()
                         .toList(),
@@ -209,7 +209,14 @@ final class ServiceForecast {
 
     /** Returns the local data that the service no longer mounts after the apply. */
     LocalVolumes unmounted() {
-        return LocalVolumes.unmountedBy(before, after);
+        List<String> declared = LocalVolumeSpec.desired(swarm.context()).values().stream()
+                .map(LocalVolumeSpec::name)
+                .toList();
+        // A declared volume that the plan removes is a loss, and one whose service is removed is still looked after.
+        return new LocalVolumes(LocalVolumes.unmountedBy(before, after).names().stream()
+                .filter(name -> !before.constraints().contains(LocalVolumeSpec.constraint(name))
+                        || (update.after().isPresent() && declared.contains(name)))
+                .toList());
     }
 
     /** Returns whether a task may start on another node than the one with its data, or stop while others run on. */

@@ -101,7 +101,7 @@ class InvariantViolationsTest {
 
         harness.world().write("delta", DATA, "1\n");
 
-        assertThat(violatedInvariants(successfulRun)).containsExactly("VolumesComplete");
+        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, "")))).containsExactly("VolumesComplete");
         assertThat(harness.volumes().violation()).get().asString().startsWith("no host has every write to data");
     }
 
@@ -113,7 +113,7 @@ class InvariantViolationsTest {
         harness.world().write("bravo", DATA, harness.world().file("delta", DATA).orElseThrow());
         harness.world().write("delta", DATA, copy.equals("an empty") ? "" : "1\n");
 
-        assertThat(violatedInvariants(successfulRun)).containsExactly("VolumesComplete");
+        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, "")))).containsExactly("VolumesComplete");
         assertThat(harness.volumes().violation()).get().asString().startsWith("a task on delta runs on " + copy);
     }
 

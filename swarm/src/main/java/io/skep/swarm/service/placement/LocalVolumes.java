@@ -43,10 +43,10 @@ public record LocalVolumes(List<String> names) {
 
     /** Finds the local data in a service's attributes. */
     public static LocalVolumes of(ServiceSpec service) {
-        return of(service, _ -> true);
+        return of(service, source -> !service.constraints().contains(LocalVolumeSpec.constraint(source)));
     }
 
-    /** Finds the local data that a service mounts before an update, and no longer mounts after it. */
+    /** Finds the local data that a service mounts before an update, and no longer mounts after it, even if declared. */
     public static LocalVolumes unmountedBy(ServiceSpec before, ServiceSpec after) {
         Set<String> kept = after.mounts().stream()
                 .flatMap(mount -> mount.source().stream())
@@ -65,9 +65,7 @@ public record LocalVolumes(List<String> names) {
                     mount.readOnly(),
                     mount.volume().driver(),
                     mount.volume().options().getOrDefault("type", ""));
-            if (local
-                    && sourceFilter.test(source)
-                    && !service.constraints().contains(LocalVolumeSpec.constraint(source))) {
+            if (local && sourceFilter.test(source)) {
                 names.add(sensitive ? SENSITIVE : source);
             }
         });
