@@ -126,7 +126,7 @@ final class VolumeRoutes {
         for (int size = 0; size < volumes.size(); ) {
             size = volumes.size();
             for (Address service : context.addresses(Kinds.SERVICE)) {
-                List<String> mounted = LocalVolumeSpec.mountedBy(running(service));
+                List<String> mounted = LocalVolumeSpec.mountedBy(running(context, service));
                 if (volumes.values().stream().anyMatch(member -> mounted.contains(member.name()))) {
                     services.add(service);
                     desired.forEach((other, candidate) -> {
@@ -150,7 +150,7 @@ final class VolumeRoutes {
                         : List.of(new Leg(new TreeSet<>(Set.of(host)), host, false, leaving.indexOf(host) + 1)));
     }
 
-    private ServiceSpec running(Address service) {
+    static ServiceSpec running(PlanContext context, Address service) {
         return ServiceSpec.of(
                 context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE);
     }
@@ -211,7 +211,7 @@ final class VolumeRoutes {
                 .toList();
         return PlannedNode.mayBe("active", node)
                 && group.services().stream()
-                        .map(this::running)
+                        .map(service -> running(context, service))
                         .allMatch(service -> LocalVolumes.of(service).isEmpty()
                                 && Placement.of(service)
                                                 .retaining(constraint -> !gates.contains(constraint.toString()))
@@ -280,7 +280,9 @@ final class VolumeRoutes {
                     ? leg.from().stream().map(Address::label).collect(Collectors.joining(" and "))
                     : "";
             steps.add(PlaceVolume.of(
-                    volume, leg.to(), new PlaceVolume.Fields(leads ? names : own, from, leg.parked(), unawaited(group))));
+                    volume,
+                    leg.to(),
+                    new PlaceVolume.Fields(leads ? names : own, from, leg.parked(), unawaited(group))));
         }
         return steps;
     }

@@ -22,6 +22,29 @@ public final class VolumesAroundHosts implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Diagnostic> errors = orderMoves(graph, context);
+        context.addresses(Kinds.VOLUME).forEach(volume -> unmountFirst(graph, context, volume));
+        return errors;
+    }
+
+    /** If an update waits for the successor of the volume's host, the removal comes first, and stops the service until then. */
+    private static void unmountFirst(StepGraph graph, PlanContext context, Address volume) {
+        if (context.change(volume) instanceof Change.Delete
+                && graph.steps(volume).getFirst().step() instanceof RemoveLocalVolume removal) {
+            for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+                if (!graph.steps(service).isEmpty()
+                        && LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
+                                .contains(removal.name())) {
+                    order(
+                            graph,
+                            graph.steps(service).getLast(),
+                            graph.steps(volume).getFirst());
+                }
+            }
+        }
+    }
+
+    private static List<Diagnostic> orderMoves(StepGraph graph, PlanContext context) {
         List<Address> changed = LocalVolumeSpec.desired(context).keySet().stream()
                 .filter(volume -> !graph.steps(volume).isEmpty())
                 .toList();
@@ -75,7 +98,8 @@ public final class VolumesAroundHosts implements OrderRule {
                 List<Node> own = graph.steps(resource);
                 if (own.isEmpty()) {
                     continue;
-                } else if (routes.hasLeftBy(host, leg)) {
+                }
+                if (routes.hasLeftBy(host, leg)) {
                     // Only a new member is of no use before its steps.
                     ordered &= order(graph, own.getLast(), step) || context.change(resource) instanceof Change.Update;
                 } else if (context.change(resource) instanceof Change.Create && resource.is(Kinds.PACKAGE)) {

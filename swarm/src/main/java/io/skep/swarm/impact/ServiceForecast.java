@@ -100,7 +100,9 @@ final class ServiceForecast {
                         .filter(name -> volumes.names().contains(name)
                                 || shares.lostServers(name).findAny().isPresent())
                         .toList(),
-                Stream.concat(volumes.names().stream().filter(_ -> mayLeaveData(effects)), unmounted().names().stream()).distinct().toList(),
+                Stream.concat(volumes.names().stream().filter(_ -> mayLeaveData(effects)), unmounted().names().stream())
+                        .distinct()
+                        .toList(),
                 Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
                         .distinct()
                         .toList(),

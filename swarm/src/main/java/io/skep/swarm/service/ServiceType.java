@@ -5,6 +5,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Pinning;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
@@ -42,6 +43,7 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +55,7 @@ import java.util.stream.Stream;
 
 /** The resource type {@code service}: a set of tasks that the swarm keeps running. */
 public final class ServiceType extends SwarmObjectType<SwarmService>
-        implements Pinning, Importing, Diffing, Rehearsable {
+        implements Pinning, Importing, Diffing, Sequencing, Rehearsable {
 
     /** The observed value that only a failed job has. */
     private static final String LAST_RUN = "last_run";
@@ -264,5 +266,13 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 PruneImages.class,
                 "RemoveService",
                 RemoveService.class);
+    }
+
+    /** A declared volume may have to go with its host before the service can be updated, so an ordering rule decides. */
+    @Override
+    public boolean waitsFor(Change dependency) {
+        return !(dependency instanceof Change.Delete delete
+                && delete.address().is(Kinds.VOLUME)
+                && LocalVolumeSpec.ifLocal(delete.before()).isPresent());
     }
 }

@@ -1,10 +1,5 @@
 package io.skep.cli.acceptance;
 
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Set;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -17,10 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads from the web service and writes to the database, until it is closed. Like a load balancer, each request starts
@@ -90,7 +90,8 @@ final class BalancedClients implements AutoCloseable {
     /** Writes one at a time, so that each acknowledgement reports a longer log than the one before. */
     synchronized boolean write() {
         String value = "w" + nextWrite.incrementAndGet();
-        Matcher reply = STORED.matcher(get(RandomLab.DB_PORT, "/cgi-bin/put?" + value).orElse(""));
+        Matcher reply =
+                STORED.matcher(get(RandomLab.DB_PORT, "/cgi-bin/put?" + value).orElse(""));
         if (!reply.lookingAt()) {
             return false;
         }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -137,7 +136,8 @@ final class Inspector {
         Map<String, String> writes = clients.writes();
         Set<String> stored = new HashSet<>();
         for (String host : new TreeSet<>(writes.values())) {
-            stored.addAll(BalancedClients.writesIn(lab.attempt(host, "cat /var/lib/docker/volumes/*/_data/log").text()));
+            stored.addAll(BalancedClients.writesIn(
+                    lab.attempt(host, "cat /var/lib/docker/volumes/*/_data/log").text()));
         }
         List<String> lost = writes.keySet().stream()
                 .filter(write -> !stored.contains(write) && erased.add(write))

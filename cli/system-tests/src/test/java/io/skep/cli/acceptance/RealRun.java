@@ -1,10 +1,10 @@
 package io.skep.cli.acceptance;
 
-import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
+import io.skep.cli.simulated.VolumeMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +152,8 @@ final class RealRun implements AutoCloseable {
             }
             Result result = finished(apply, kill ? "killed apply" : "apply");
             episode.applies().add(new Episode.Apply(start, shape, impact(result.text())));
-            advisedToReplace = result.text().contains(VolumeMonitor.LOST) && result.text().contains(REPLACE);
+            advisedToReplace =
+                    result.text().contains(VolumeMonitor.LOST) && result.text().contains(REPLACE);
             if (kill) {
                 return Optional.empty();
             }

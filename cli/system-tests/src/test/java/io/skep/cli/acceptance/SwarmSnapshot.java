@@ -1,6 +1,5 @@
 package io.skep.cli.acceptance;
 
-import java.util.stream.Collectors;
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.simulated.TopologyShape;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -113,10 +113,12 @@ record SwarmSnapshot(
                     "service " + name,
                     service.at("/Spec/Mode").has("Global") ? tasks.replaceFirst("^(\\d+)/\\1$", "global") : tasks,
                     task.at("/ContainerSpec/Image").asString(""),
-                    "where=" + task.at("/Placement/Constraints").valueStream()
- .map(constraint -> constraint.asString().replace(" ", ""))
- .filter(constraint -> !constraint.startsWith("node.labels.io.skep.volume."))
- .collect(Collectors.joining()),
+                    "where="
+                            + task.at("/Placement/Constraints")
+                                    .valueStream()
+                                    .map(constraint -> constraint.asString().replace(" ", ""))
+                                    .filter(constraint -> !constraint.startsWith("node.labels.io.skep.volume."))
+                                    .collect(Collectors.joining()),
                     "volume=" + task.at("/ContainerSpec/Mounts/0/Source").asString("")));
         }
         return lines.stream().sorted().toList();

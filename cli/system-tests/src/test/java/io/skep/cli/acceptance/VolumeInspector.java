@@ -38,11 +38,12 @@ final class VolumeInspector {
                 violated.accept(GUARANTEE, "a container uses the volume on " + host + ", which is not its host");
             }
         }
-        // The latest write shows the log that the task has now, and every write so far is on disk before the log is read.
+        // The latest write shows the log that the task has now, and every write so far is on disk before the log is
+        // read.
         clients.write();
         Set<String> writes = clients.writes().keySet();
-        Set<String> stored = BalancedClients.writesIn(
-                lab.attempt(holder, "cat /var/lib/docker/volumes/data/_data/log").text());
+        Set<String> stored = BalancedClients.writesIn(lab.attempt(holder, "cat /var/lib/docker/volumes/data/_data/log")
+                .text());
         List<Rewind> rewinds = clients.rewinds().stream().skip(rewindsChecked).toList();
         rewindsChecked += rewinds.size();
         boolean excused = false;

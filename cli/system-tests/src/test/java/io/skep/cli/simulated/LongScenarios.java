@@ -22,7 +22,7 @@ public final class LongScenarios {
 
     private static final List<String> FAULTS =
             List.of("cut=0.05", "cut=0.05", "reboot=0.01", "disk=0.02", "leader=0.2", "gone=0.005");
-    
+
     public static final int EDITS = 25;
 
     /** With a declared volume, the edit with this index moves it, and the one at twice the index replaces its host. */
@@ -47,7 +47,9 @@ public final class LongScenarios {
     }
 
     private Scenario generate(int edits, boolean declared) {
-        TopologyShape shape = INITIAL_SHAPE.with("autolock", random.nextInt(3) == 0 ? "true" : "").with("holder-data", declared ? "delta" : "");
+        TopologyShape shape = INITIAL_SHAPE
+                .with("autolock", random.nextInt(3) == 0 ? "true" : "")
+                .with("holder-data", declared ? "delta" : "");
         List<Operation> operations = new ArrayList<>(List.of(Operation.apply(shape)));
         for (int count = 0; count < edits; count++) {
             boolean disturbed = random.nextInt(5) < 2;
@@ -70,7 +72,8 @@ public final class LongScenarios {
         int kind = index == FIRST_MOVE ? 0 : index == 2 * FIRST_MOVE ? 1 : random.nextInt(16);
         String holder = shape.setting("holder-data");
         List<String> others = shape.hosts().keySet().stream()
-                .filter(host -> !host.equals(holder) && shape.setting("availability-" + host).isEmpty())
+                .filter(host -> !host.equals(holder)
+                        && shape.setting("availability-" + host).isEmpty())
                 .toList();
         TopologyShape next = switch (kind) {
             case 0 -> shape.with("holder-data", pick(others)).with("where-db", "");
@@ -78,7 +81,9 @@ public final class LongScenarios {
             default -> shape;
         };
         // A swarm's only manager cannot be replaced.
-        boolean possible = kind == 0 || shape.managerCount() > 1 || "worker".equals(shape.hosts().get(holder));
+        boolean possible = kind == 0
+                || shape.managerCount() > 1
+                || "worker".equals(shape.hosts().get(holder));
         return possible && !next.equals(shape) ? next : edited(shape);
     }
 

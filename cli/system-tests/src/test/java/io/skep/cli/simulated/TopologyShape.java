@@ -238,7 +238,8 @@ public record TopologyShape(
                 }
             }
             if (settings.containsKey("batch")) {
-                text.append("  upgrade { batch = %s %s}\n".formatted(setting("batch"), render(" canary = [\"%s\"] ", "canary")));
+                text.append("  upgrade { batch = %s %s}\n"
+                        .formatted(setting("batch"), render(" canary = [\"%s\"] ", "canary")));
             }
             text.append(render("  rotate { ca = %s }\n", "swarm_ca"));
             text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");

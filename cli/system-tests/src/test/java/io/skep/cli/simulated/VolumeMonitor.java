@@ -3,6 +3,7 @@ package io.skep.cli.simulated;
 import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.resource.Address;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeSwarm;
 import java.util.ArrayList;
@@ -45,7 +46,6 @@ public final class VolumeMonitor {
         /** Whether a host has vanished with the only complete copy. */
         boolean lost;
 
-        /** Whether the current plan lists the volume as a permanent loss. */
         boolean givenUp;
 
         /** Whether a plan has warned that the volume goes back to an earlier copy. */
@@ -66,6 +66,13 @@ public final class VolumeMonitor {
         return volumes.containsKey(name);
     }
 
+    /** Returns whether a plan has listed this volume as a permanent loss, and no later one has wanted it. */
+    public boolean isGivenUp(String name) {
+        return Optional.ofNullable(volumes.get(name))
+                .filter(volume -> volume.givenUp)
+                .isPresent();
+    }
+
     /** Signals the start of a process. Tasks write at once, so a volume that is newly declared may already hold data. */
     public void startProcess(Optional<TopologyShape> shape) {
         shape.ifPresent(desired -> desired.volumes().keySet().forEach(name -> volumes.putIfAbsent(name, new Volume())));
@@ -76,7 +83,9 @@ public final class VolumeMonitor {
     public void planned(Optional<Plan> plan, List<String> diagnostics) {
         volumes.forEach((name, volume) -> {
             String address = "volume." + name;
-            volume.givenUp = plan.stream()
+            volume.givenUp &= plan.filter(next -> next.desired().containsKey(Address.parse(address)))
+                    .isEmpty();
+            volume.givenUp |= plan.stream()
                     .flatMap(accepted -> PlanImpact.of(accepted).losses().stream())
                     .anyMatch(loss -> loss.kind() == PermanentLoss.Kind.VOLUME
                             && loss.address().toString().equals(address));
@@ -165,7 +174,8 @@ public final class VolumeMonitor {
                     .collect(Collectors.toSet());
             for (JsonNode task : swarm.objects("tasks")) {
                 String node = task.path("NodeID").asString("");
-                if (ready.contains(node) && task.at("/Status/State").asString("").equals("running")) {
+                if (ready.contains(node)
+                        && task.at("/Status/State").asString("").equals("running")) {
                     world.names().stream()
                             .filter(host -> world.engine(host).member().nodeId().equals(node))
                             .forEach(host -> task.at("/Spec/ContainerSpec/Mounts")

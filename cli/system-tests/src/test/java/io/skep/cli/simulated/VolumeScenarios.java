@@ -16,7 +16,14 @@ final class VolumeScenarios {
     private static final List<String> SERVICES = List.of("db", "web");
     private static final List<String> MOUNTS = List.of("data", "data", "data,logs", "files", "logs,files");
     private static final List<String> FAULTS = List.of(
-            "lose=0.05", "cut=0.05", "fail=0.05", "conflict=0.2", "leader=0.1", "disk=0.03", "reboot=0.02", "gone=0.02");
+            "lose=0.05",
+            "cut=0.05",
+            "fail=0.05",
+            "conflict=0.2",
+            "leader=0.1",
+            "disk=0.03",
+            "reboot=0.02",
+            "gone=0.02");
 
     private final SplittableRandom random;
     private final List<Operation> operations = new ArrayList<>();
@@ -117,7 +124,8 @@ final class VolumeScenarios {
         TopologyShape next = shape.with("holder-" + volume, host);
         for (String service : SERVICES) {
             for (String other : shape.mounts(service)) {
-                if (shape.mounts(service).contains(volume) && !host.equals(next.volumes().get(other))) {
+                if (shape.mounts(service).contains(volume)
+                        && !host.equals(next.volumes().get(other))) {
                     next = moving(next, other, host);
                 }
             }
@@ -177,7 +185,9 @@ final class VolumeScenarios {
 
     /** Returns the host of one of the volumes, or any host if there are none. */
     private String holder(TopologyShape shape) {
-        return shape.volumes().isEmpty() ? host(shape) : pick(List.copyOf(shape.volumes().values()));
+        return shape.volumes().isEmpty()
+                ? host(shape)
+                : pick(List.copyOf(shape.volumes().values()));
     }
 
     private String host(TopologyShape shape) {

@@ -1,8 +1,5 @@
 package io.skep.cli.simulation;
 
-import io.skep.cli.simulated.invariants.VolumesComplete;
-import io.skep.swarm.volume.LocalVolumeSpec;
-import io.skep.swarm.data.SimulatedVolumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.DisruptionMonitor;
@@ -10,6 +7,7 @@ import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.invariants.AccurateHealthReports;
 import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulated.invariants.VolumesComplete;
 import io.skep.cli.simulation.SimulationHarness.RunResult;
 import io.skep.drivers.HostTag;
 import io.skep.plans.core.model.Change;
@@ -17,7 +15,9 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +101,8 @@ class InvariantViolationsTest {
 
         harness.world().write("delta", DATA, "1\n");
 
-        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, "")))).containsExactly("VolumesComplete");
+        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, ""))))
+                .containsExactly("VolumesComplete");
         assertThat(harness.volumes().violation()).get().asString().startsWith("no host has every write to data");
     }
 
@@ -113,7 +114,8 @@ class InvariantViolationsTest {
         harness.world().write("bravo", DATA, harness.world().file("delta", DATA).orElseThrow());
         harness.world().write("delta", DATA, copy.equals("an empty") ? "" : "1\n");
 
-        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, "")))).containsExactly("VolumesComplete");
+        assertThat(violatedInvariants(harness.perform(new Operation("repair", "", 0, ""))))
+                .containsExactly("VolumesComplete");
         assertThat(harness.volumes().violation()).get().asString().startsWith("a task on delta runs on " + copy);
     }
 
@@ -124,11 +126,17 @@ class InvariantViolationsTest {
                 .isEmpty();
 
         String bravo = harness.world().engine("bravo").member().nodeId();
-        harness.world().swarms().forEach(swarm -> swarm.byHand(
-                "nodes", bravo, node -> node.withObject("/Spec/Labels").put(LocalVolumeSpec.gate("data"), "true")));
+        harness.world()
+                .swarms()
+                .forEach(swarm -> swarm.byHand(
+                        "nodes",
+                        bravo,
+                        node -> node.withObject("/Spec/Labels").put(LocalVolumeSpec.gate("data"), "true")));
 
         assertThat(new VolumesComplete().findViolation(harness, successfulRun))
-                .get().asString().startsWith("a task on bravo runs on an empty");
+                .get()
+                .asString()
+                .startsWith("a task on bravo runs on an empty");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.skep.cli.simulation;
 
-import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.components.Components;
 import io.skep.cli.simulated.CompetingProcess;
 import io.skep.cli.simulated.DisruptionMonitor;
@@ -12,14 +11,13 @@ import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.TrialPreflight;
 import io.skep.cli.simulated.UnlockKeyOperator;
+import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
-import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.CredentialStore;
@@ -35,7 +33,6 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
@@ -50,11 +47,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**

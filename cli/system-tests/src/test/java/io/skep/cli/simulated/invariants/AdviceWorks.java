@@ -1,23 +1,23 @@
 package io.skep.cli.simulated.invariants;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import io.skep.cli.simulation.SimulationHarness;
 import io.skep.cli.simulated.Operation;
-import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.UnlockKeyOperator;
+import io.skep.cli.simulated.VolumeMonitor;
+import io.skep.cli.simulation.SimulationHarness;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

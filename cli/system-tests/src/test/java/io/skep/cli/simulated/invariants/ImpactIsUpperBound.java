@@ -94,10 +94,10 @@ public final class ImpactIsUpperBound implements Invariant {
                 for (String volume : old.volumes()) {
                     boolean unmounted = !now.isEmpty()
                             && now.stream().noneMatch(task -> task.volumes().contains(volume));
-                    boolean saidLost = impact.losses().stream()
-                            .anyMatch(loss -> loss.address().equals(Address.of("volume", volume))
-                                    || (isAbout(loss.address(), service)
-                                    && loss.volumes().contains(volume)));
+                    boolean saidLost = harness.volumes().isGivenUp(volume)
+                            || impact.losses().stream()
+                                    .anyMatch(loss -> isAbout(loss.address(), service)
+                                            && loss.volumes().contains(volume));
                     // A declared volume goes with its service, which VolumesComplete checks.
                     boolean stays = !harness.volumes().follows(volume);
                     boolean saidLeft = impact.leavingData().stream()

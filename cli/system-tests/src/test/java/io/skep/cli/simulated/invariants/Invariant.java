@@ -39,6 +39,6 @@ public interface Invariant {
                 new RefusedEarly(),
                 new AccurateHealthReports(),
                 new ImpactIsUpperBound(),
- new VolumesComplete());
+                new VolumesComplete());
     }
 }
