@@ -135,7 +135,7 @@ build_host_images() {
 prepare_area() {
     bin/lab-image.sh bookworm >/dev/null
     case $1 in
-    backends) ready_s3_server ;;
+    backends | volumes) ready_s3_server ;;
     clouds) bin/cloud-init-image.sh >/dev/null ;;
     systems)
         bin/lab-image.sh bullseye >/dev/null

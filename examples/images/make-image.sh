@@ -4,6 +4,7 @@
 # Builds an image archive for `docker load` from Debian packages. It needs no registry and no Docker Engine,
 # only apt-get, dpkg-deb and tar. The libraries that the packages depend on are included. Each TAG becomes a separate
 # image with its tag in a label; all share one layer. The same packages give the same bytes.
+# WITHOUT is a pattern for libraries to leave out.
 set -eu
 
 usage="usage: make-image.sh OUTPUT TAG[,TAG...] PACKAGE[,PACKAGE...] [COMMAND WORD...]"
@@ -31,7 +32,7 @@ cache="-o Dir::Cache::pkgcache=$work/pkgcache.bin"
 with_libraries() {
     echo "$1"
     apt-cache $cache depends --recurse --no-recommends --no-suggests --no-conflicts --no-breaks --no-replaces --no-enhances "$1" |
-        grep -E '^(lib|lua-|zlib1g$|gcc-[0-9]+-base)' | grep -v -E ':i386$|perl|debconf' || true
+        grep -E '^(lib|lua-|zlib1g$|gcc-[0-9]+-base)' | grep -v -E ":i386\$|perl|debconf${WITHOUT:+|$WITHOUT}" || true
 }
 
 # On a new machine the package lists may be missing.

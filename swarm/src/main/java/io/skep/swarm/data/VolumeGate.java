@@ -217,7 +217,7 @@ final class VolumeGate {
                 continue;
             } else if (!Placement.of(service.spec())
                     .isEligible(Managers.execute(context, manager -> manager.node(id)))) {
-                context.progress("service " + service.name() + " cannot run on " + host.label()
+                context.progress("note: service " + service.name() + " cannot run on " + host.label()
                         + " as it is, and stays down for now");
                 continue;
             }

@@ -68,7 +68,7 @@ record VolumeSurvey(
                 .map(Address::host)
                 .toList();
         SortedMap<Address, VolumeCopy.Answer> answers = new TreeMap<>();
-        FanOut.map(running, parallelism, host -> measure(context, host, name)).forEach(answers::putAll);
+        FanOut.map(running, parallelism, host -> measure(context, host, name)).forEach(found -> answers.putAll(found));
         hosts.put(name, answers);
     }
 
