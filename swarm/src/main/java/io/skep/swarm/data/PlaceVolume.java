@@ -63,6 +63,12 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         return !READER.read(spec).from().isEmpty();
     }
 
+    /** A copy can take hours. Interrupted during the pause, the step first lets the services run again. */
+    @Override
+    public boolean isInterruptible() {
+        return isDisruptive();
+    }
+
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Fields fields = READER.read(spec);

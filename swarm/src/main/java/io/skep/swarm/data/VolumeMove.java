@@ -5,6 +5,8 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
@@ -66,6 +68,7 @@ final class VolumeMove {
             }
             retireSources();
             gate.await(start && !active ? awaited : List.of(), host);
+            removeLeftovers();
             return;
         }
         // Without a gate, the data may be parked on a host that lacks the services' other data.
@@ -93,6 +96,7 @@ final class VolumeMove {
             throw turnBack(failure, mayRunAtSource);
         }
         retireSources();
+        removeLeftovers();
     }
 
     private boolean isMember(Address source) {
@@ -119,7 +123,7 @@ final class VolumeMove {
             for (VolumeCopy target : targets()) {
                 target.run(context, "commit", gate.nextGeneration());
             }
-        } catch (RemoteException failure) {
+        } catch (RemoteException | InterruptedException failure) {
             returnToSources(mayRunAtSource);
             throw failure;
         }
@@ -185,6 +189,23 @@ final class VolumeMove {
     private void retireSources() throws InterruptedException {
         for (VolumeLocation location : locations) {
             retire(context, location, host);
+        }
+    }
+
+    /** An interrupted move may have left a partial copy and a key on any node. */
+    private void removeLeftovers() throws InterruptedException {
+        for (Address node : context.outputs(Kinds.NODE).keySet()) {
+            try {
+                for (String name :
+                        context.observed(node.engine()) instanceof Observed.Present ? names : List.<String>of()) {
+                    VolumeCopy copy = VolumeCopy.on(context, node.host(), name);
+                    if (copy.read(context).has("leftover")) {
+                        copy.run(context, "close");
+                    }
+                }
+            } catch (RemoteException e) {
+                context.progress("skipped the search for partial copies: " + ErrorText.of(e));
+            }
         }
     }
 

@@ -153,6 +153,7 @@ read | measure)
         say_each driver "$(docker volume inspect --format '{{.Driver}}{{if .Options}} with options{{end}}' "$name" 2> /dev/null || :)"
         if has_data; then say unmarked; fi
     fi
+    if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
     [ "$action" = measure ] || exit 0
     say size "$(bytes "$volume")"
     say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
@@ -198,7 +199,8 @@ relay) # PASS. Standard input and output lead through skep to `serve`.
     exec 3<&0 4>&1 < /dev/null > /dev/null
     begin
     rm -f "$run/status"
-    echo 'cat <&3 4>&- 9>&- 2> /dev/null & exec cat >&4' > "$run/connect"
+    # Like ssh, this ends when the other side does.
+    echo 'exec 5<&0 9>&-; cat <&5 >&4 2> /dev/null & exec cat <&3' > "$run/connect"
     send "$1" ;;
 report) report ;;
 serve) exec sh "$run/serve" ;;

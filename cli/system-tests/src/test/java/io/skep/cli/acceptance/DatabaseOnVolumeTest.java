@@ -1,25 +1,26 @@
 package io.skep.cli.acceptance;
 
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.util.Set;
-import io.skep.cli.acceptance.LocalCommand.RunningProcess;
-import io.skep.cli.acceptance.LocalCommand.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
-import java.util.Map;
-import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.util.HashSet;
-import java.nio.file.Files;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.cli.acceptance.LocalCommand.RunningProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Takes Debian's PostgreSQL on a declared volume through moves, faults and the loss of its host, while a client writes. */
 @Tag("slow")
@@ -30,7 +31,8 @@ class DatabaseOnVolumeTest {
     private static final String NETWORK = "10.213.42.";
     private static final List<String> HOSTS = List.of("alpha", "bravo", "charlie");
     private static final String DATA = "/var/lib/docker/volumes/db/_data";
-    private static final Map<String, String> SECRETS = Map.of("SKEP_VAR_password", "correct 'horse' battery", "SKEP_VAR_s3_key", "staple-4711");
+    private static final Map<String, String> SECRETS =
+            Map.of("SKEP_VAR_password", "correct 'horse' battery", "SKEP_VAR_s3_key", "staple-4711");
 
     private static final String TOPOLOGY = """
             skep { name = "database" }
@@ -99,8 +101,9 @@ class DatabaseOnVolumeTest {
     private static final String XATTR = "perl -MConfig -e '($n, $v, $f) = (\"user.colour\", \"%s\", \"file\");"
             + " syscall(($Config{archname} =~ /x86/ ? 188 : 5) + %d, $f, $n, $v, 4, 0) >= 0 or die $!; print $v'";
 
-    private static final String DESCRIBE_FILES = "cd " + DATA + "/odd && find . -printf '%p %y %U:%G %m %n %s %T@ %l\\n' | sort"
-            + " && cat file && [ $(du -k sparse | cut -f 1) -lt 1024 ] && " + XATTR.formatted("....", 3);
+    private static final String DESCRIBE_FILES =
+            "cd " + DATA + "/odd && find . -printf '%p %y %U:%G %m %n %s %T@ %l\\n' | sort"
+                    + " && cat file && [ $(du -k sparse | cut -f 1) -lt 1024 ] && " + XATTR.formatted("....", 3);
 
     @TempDir
     private static Path root;
@@ -117,10 +120,15 @@ class DatabaseOnVolumeTest {
         skep = example.skep(SECRETS);
         lab = example.lab();
         lab.removeAll();
-        writer = new RowWriter(HOSTS.stream().map(DatabaseOnVolumeTest::addressOf).toList());
+        writer = new RowWriter(
+                HOSTS.stream().map(DatabaseOnVolumeTest::addressOf).toList());
         apply(0);
-        shell("alpha", "mkdir " + DATA + "/odd && cd " + DATA + "/odd && echo text > file && chown 4711:815 file && chmod 4750 file && ln file hard"
-                + " && ln -s /etc/shadow soft && mkfifo pipe && truncate -s 200M sparse && touch -- '-a b*' && " + XATTR.formatted("blue", 0));
+        shell(
+                "alpha",
+                "mkdir " + DATA + "/odd && cd " + DATA
+                        + "/odd && echo text > file && chown 4711:815 file && chmod 4750 file && ln file hard"
+                        + " && ln -s /etc/shadow soft && mkfifo pipe && truncate -s 200M sparse && touch -- '-a b*' && "
+                        + XATTR.formatted("blue", 0));
         files = shell("alpha", DESCRIBE_FILES);
         assertThat(files).contains("blue");
         assertIntactOn("alpha");
@@ -149,7 +157,9 @@ class DatabaseOnVolumeTest {
                 """);
         example.edit("1000m", "1001m");
 
-        assertThat(apply(6)).contains("No space left on device", "Free space on bravo").doesNotContain("Drain alpha");
+        assertThat(apply(6))
+                .contains("No space left on device", "Free space on bravo")
+                .doesNotContain("Drain alpha");
 
         assertIntactOn("alpha");
         shell("bravo", "rm /usr/local/bin/rsync; cat /dev/zero >> /var/lib/docker/filler || true");
@@ -162,7 +172,9 @@ class DatabaseOnVolumeTest {
     void all_hosts_are_replaced_in_one_apply() throws Exception {
         List<String> before = machines();
 
-        assertThat(apply(0)).contains("volume.db: alpha -> bravo -> alpha; pauses service.db").doesNotContain("passes through this machine");
+        assertThat(apply(0))
+                .contains("volume.db: alpha -> bravo -> alpha; pauses service.db")
+                .doesNotContain("passes through this machine");
 
         assertThat(machines()).hasSize(3).doesNotContainAnyElementsOf(before);
         assertIntactOn("alpha");
@@ -173,7 +185,8 @@ class DatabaseOnVolumeTest {
     @Order(3)
     void the_data_passes_through_skep_if_the_hosts_cannot_connect_and_a_service_that_fails_returns() throws Exception {
         shell("alpha", "mkdir /srv/only-here && chmod -x /usr/bin/ssh");
-        example.edit("  port {", "  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\" }\n  port {");
+        example.edit(
+                "  port {", "  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\" }\n  port {");
         apply(0);
         example.edit("m[\"alpha\"]", "m[\"bravo\"]");
 
@@ -184,7 +197,8 @@ class DatabaseOnVolumeTest {
         shell("bravo", "mkdir /srv/only-here");
         assertThat(apply(0)).contains("alpha keeps its old copy");
         assertIntactOn("bravo");
-        assertThat(shell("alpha", "cat /var/lib/docker/volumes/db.old-*/_data/odd/file")).containsExactly("text");
+        assertThat(shell("alpha", "cat /var/lib/docker/volumes/db.old-*/_data/odd/file"))
+                .containsExactly("text");
         assertThat(shell("bravo", "cat /root/.ssh/authorized_keys")).noneMatch(line -> line.contains("skep-volume"));
     }
 
@@ -199,7 +213,9 @@ class DatabaseOnVolumeTest {
             assertThat(killedAt).hasSizeLessThan(120);
         }
 
-        assertThat(killedAt).anyMatch(point -> point.contains("stopping db")).anyMatch(point -> point.contains("Drain bravo"));
+        assertThat(killedAt)
+                .anyMatch(point -> point.contains("stopping db"))
+                .anyMatch(point -> point.contains("Drain bravo"));
         assertThat(machines()).hasSize(3).doesNotContainAnyElementsOf(before);
         assertIntactOn("bravo");
         skep.succeed("plan", "-detailed-exitcode");
@@ -210,10 +226,14 @@ class DatabaseOnVolumeTest {
         RunningProcess apply = skep.start("apply", "-auto-approve", "-json");
         JsonMapper json = JsonMapper.builder().build();
         while (!apply.process().waitFor(Duration.ofMillis(200))) {
-            List<String> points = apply.text().lines()
+            List<String> points = apply.text()
+                    .lines()
                     .filter(line -> line.contains("\"apply_progress\"") && line.endsWith("}"))
                     .map(json::readTree)
-                    .map(event -> event.at("/hook/step").asString() + event.path("@message").asString().replaceAll(".*(copying|stopping db|db.1 on \\w+ running).*|.*", " $1"))
+                    .map(event -> event.at("/hook/step").asString()
+                            + event.path("@message")
+                                    .asString()
+                                    .replaceAll(".*(copying|stopping db|db.1 on \\w+ running).*|.*", " $1"))
                     .toList();
             if (killedAt.addAll(points)) {
                 System.out.println("killing the apply at: " + points.getLast());
@@ -236,7 +256,8 @@ class DatabaseOnVolumeTest {
             output += apply(0, "volume", "backup", "db");
             assertIntactOn("bravo");
             output += apply(0, "volume", "restore", "db", "-to", "drill", "-auto-approve");
-            assertThat(shell("bravo", DESCRIBE_FILES.replace("/db/", "/drill/"))).isEqualTo(files);
+            assertThat(shell("bravo", DESCRIBE_FILES.replace("/db/", "/drill/")))
+                    .isEqualTo(files);
             output += apply(0, "status");
 
             lab.docker("rm", "--force", "--volumes", lab.topology() + "-bravo");
@@ -250,7 +271,10 @@ class DatabaseOnVolumeTest {
             skep.succeed("plan", "-detailed-exitcode");
             for (String secret : SECRETS.values()) {
                 assertThat(output).doesNotContain(secret);
-                assertThat(new LocalCommand(example.directory(), "grep", "-rlF", secret, ".").run().text()).isEmpty();
+                assertThat(new LocalCommand(example.directory(), "grep", "-rlF", secret, ".")
+                                .run()
+                                .text())
+                        .isEmpty();
             }
         } finally {
             server.destroyForcibly().waitFor();
@@ -264,10 +288,12 @@ class DatabaseOnVolumeTest {
                 {"identities": [{"name": "skep", "actions": ["Admin", "Read", "Write", "List"],
                   "credentials": [{"accessKey": "id", "secretKey": "%s"}]}]}
                 """.formatted(SECRETS.get("SKEP_VAR_s3_key")));
-        String flags = "server -dir=. -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false -master.peers=none -master.volumeSizeLimitMB=64"
-                + " -volume.max=32 -volume.minFreeSpace=0 -filer.localSocket=filer.sock -s3 -s3.config=s3.json -s3.localSocket=s3.sock"
-                + " -s3.port.iceberg=0 -s3.port=18333 -s3.ip.bind=" + NETWORK + "1";
-        String program = Path.of(System.getProperty("skep.home"), "target/seaweedfs/bin/weed").toString();
+        String flags =
+                "server -dir=. -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false -master.peers=none -master.volumeSizeLimitMB=64"
+                        + " -volume.max=32 -volume.minFreeSpace=0 -filer.localSocket=filer.sock -s3 -s3.config=s3.json -s3.localSocket=s3.sock"
+                        + " -s3.port.iceberg=0 -s3.port=18333 -s3.ip.bind=" + NETWORK + "1";
+        String program = Path.of(System.getProperty("skep.home"), "target/seaweedfs/bin/weed")
+                .toString();
         RunningProcess server = new LocalCommand(directory, (program + " " + flags).split(" ", -1)).start();
         Lab.await("SeaweedFS has started", () -> server.text().contains("Start Seaweed S3 API Server"));
         return server.process();
@@ -281,7 +307,8 @@ class DatabaseOnVolumeTest {
     }
 
     private static String apply(int exitCode, String... arguments) throws IOException, InterruptedException {
-        Result result = skep.start(arguments.length == 0 ? new String[] {"apply", "-auto-approve"} : arguments).follow(Duration.ofMinutes(40));
+        Result result = skep.start(arguments.length == 0 ? new String[] {"apply", "-auto-approve"} : arguments)
+                .follow(Duration.ofMinutes(40));
         assertThat(result.exitCode()).as(result.text()).isEqualTo(exitCode);
         return result.text().replaceAll("\\s+", " ");
     }

@@ -1,16 +1,17 @@
 package io.skep.cli.acceptance;
 
-import java.sql.Statement;
-import java.util.Set;
-import java.sql.SQLException;
-import java.sql.ResultSet;
-import java.util.List;
-import java.util.HashSet;
-import java.time.Duration;
-import java.sql.DriverManager;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+
 /** Inserts numbered rows into PostgreSQL at whichever address answers, and remembers those that were acknowledged. */
 final class RowWriter {
 
@@ -26,7 +27,8 @@ final class RowWriter {
     }
 
     private static Connection connect(String address) throws SQLException {
-        return DriverManager.getConnection("jdbc:postgresql://" + address + "/postgres?user=nobody&sslmode=disable&connectTimeout=1&socketTimeout=20");
+        return DriverManager.getConnection("jdbc:postgresql://" + address
+                + "/postgres?user=nobody&sslmode=disable&connectTimeout=1&socketTimeout=20");
     }
 
     private void write() {

@@ -1,23 +1,24 @@
 package io.skep.cli.simulated;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.skep.swarm.document.SwarmTask;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
 import io.skep.swarm.data.SimulatedVolumes;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
-import io.skep.plans.simulated.Fate;
-import io.skep.swarm.fake.FakeSwarm;
-import io.skep.plans.fake.FakePace;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests volumes that are declared on a host, on three simulated managers. */
 class DeclaredVolumesTest {
@@ -68,7 +69,10 @@ class DeclaredVolumesTest {
         create(TOPOLOGY.replace("source = \"db\"", "source = volume.db.name"));
 
         assertThat(run(0, ON_BRAVO, "plan", "-out=next.plan"))
-                .contains("volume.db: alpha -> bravo; pauses service.db (4 B)", "service.db (paused for its volume)", "Nothing is lost for good")
+                .contains(
+                        "volume.db: alpha -> bravo; pauses service.db (4 B)",
+                        "service.db (paused for its volume)",
+                        "Nothing is lost for good")
                 .doesNotContain("Warning");
         assertThat(run(0, ON_BRAVO, "apply", "next.plan")).contains("alpha keeps its old copy as the volume db.old-1");
 
@@ -82,7 +86,9 @@ class DeclaredVolumesTest {
         String replaced = TOPOLOGY.replace("debian-12", "debian-13");
 
         assertThat(run(0, replaced, "apply", "-auto-approve"))
-                .contains("volume.db: alpha -> bravo -> alpha", "1. alpha (replacement) 2. bravo (replacement) 3. charlie")
+                .contains(
+                        "volume.db: alpha -> bravo -> alpha",
+                        "1. alpha (replacement) 2. bravo (replacement) 3. charlie")
                 .doesNotContain("may be lost");
 
         assertRunsWithData("alpha", replaced);
@@ -90,7 +96,8 @@ class DeclaredVolumesTest {
 
     @Test
     void a_service_with_other_local_data_stays_down_while_its_volume_waits_elsewhere() throws IOException {
-        String topology = TOPOLOGY.replace("  mount {", "  mount { source = \"cache\"  target = \"/cache\" }\n  mount {");
+        String topology =
+                TOPOLOGY.replace("  mount {", "  mount { source = \"cache\"  target = \"/cache\" }\n  mount {");
         create(topology);
 
         String output = run(0, topology, "apply", "-auto-approve", "-replace=host.m[\"alpha\"]");
@@ -101,14 +108,20 @@ class DeclaredVolumesTest {
 
     @Test
     void volumes_of_one_service_move_together() throws IOException {
-        String topology = TOPOLOGY.replace("  mount {", "  mount { source = \"wal\"  target = \"/wal\" }\n  mount {") + VOLUME.replace("db", "wal");
+        String topology = TOPOLOGY.replace("  mount {", "  mount { source = \"wal\"  target = \"/wal\" }\n  mount {")
+                + VOLUME.replace("db", "wal");
         create(topology);
         String moved = topology.replace("m[\"alpha\"]", "m[\"bravo\"]");
 
-        assertThat(run(0, moved, "apply", "-auto-approve")).contains("Move volumes db, wal from alpha to bravo").doesNotContain("Move volume wal");
+        assertThat(run(0, moved, "apply", "-auto-approve"))
+                .contains("Move volumes db, wal from alpha to bravo")
+                .doesNotContain("Move volume wal");
 
         assertRunsWithData("bravo", moved);
-        assertThat(run(1, moved.replace("\"wal\" { host = host.m[\"bravo\"]", "\"wal\" { host = host.m[\"alpha\"]"), "plan"))
+        assertThat(run(
+                        1,
+                        moved.replace("\"wal\" { host = host.m[\"bravo\"]", "\"wal\" { host = host.m[\"alpha\"]"),
+                        "plan"))
                 .contains("Volumes are on different hosts", "volume.db on bravo", "volume.wal on alpha");
     }
 
@@ -145,7 +158,8 @@ class DeclaredVolumesTest {
         run(0, topology, "apply", "-auto-approve");
 
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly("charlie");
-        assertThat(run(REFUSED, topology.replace("shop_data", "shop_other"), "plan")).contains("Volume cannot be renamed");
+        assertThat(run(REFUSED, topology.replace("shop_data", "shop_other"), "plan"))
+                .contains("Volume cannot be renamed");
     }
 
     @Test
@@ -156,7 +170,8 @@ class DeclaredVolumesTest {
         assertThat(run(REFUSED, ON_BRAVO, "plan")).contains("the data takes 4 B, and bravo has 0 B free");
         fleet.fillDisk("bravo", false);
         fleet.write("bravo", DATA, "another service's rows");
-        assertThat(run(REFUSED, ON_BRAVO, "plan")).contains("bravo already has a volume named db that skep did not create");
+        assertThat(run(REFUSED, ON_BRAVO, "plan"))
+                .contains("bravo already has a volume named db that skep did not create");
         assertThat(run(REFUSED, TOPOLOGY, "plan", "-replace=host.m[\"alpha\"]", "-target=host.m[\"alpha\"]"))
                 .contains("Volume would be lost with its host", "-target=volume.db");
     }
@@ -166,7 +181,8 @@ class DeclaredVolumesTest {
         String topology = TOPOLOGY.replace(", \"bravo\", \"charlie\"", "");
         create(topology);
 
-        assertThat(run(REFUSED, topology, "plan", "-replace=host.m[\"alpha\"]")).contains("Volume has no host to wait on");
+        assertThat(run(REFUSED, topology, "plan", "-replace=host.m[\"alpha\"]"))
+                .contains("Volume has no host to wait on");
     }
 
     @Test
@@ -186,10 +202,12 @@ class DeclaredVolumesTest {
         create(TOPOLOGY);
         fleet.vanish("alpha");
 
-        assertThat(run(REFUSED, TOPOLOGY, "apply", "-auto-approve")).contains("Volume is lost", "apply -replace=volume.db");
+        assertThat(run(REFUSED, TOPOLOGY, "apply", "-auto-approve"))
+                .contains("Volume is lost", "apply -replace=volume.db");
         assertThat(runningTasks()).isEmpty();
 
-        assertThat(run(0, TOPOLOGY, "apply", "-auto-approve", "-replace=volume.db")).contains("volume.db (the data)");
+        assertThat(run(0, TOPOLOGY, "apply", "-auto-approve", "-replace=volume.db"))
+                .contains("volume.db (the data)");
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly("alpha");
         run(0, TOPOLOGY, "plan", "-detailed-exitcode");
     }
@@ -199,7 +217,8 @@ class DeclaredVolumesTest {
         create(TOPOLOGY);
         fleet.cut("alpha", Duration.ofDays(1));
 
-        assertThat(run(REFUSED, ON_BRAVO.replace("\"alpha\", ", ""), "plan")).contains("Volume's host does not respond");
+        assertThat(run(REFUSED, ON_BRAVO.replace("\"alpha\", ", ""), "plan"))
+                .contains("Volume's host does not respond");
     }
 
     @Test
@@ -217,7 +236,8 @@ class DeclaredVolumesTest {
 
     @Test
     void a_node_that_joins_again_gets_the_gate_back_and_keeps_it_among_exclusive_labels() throws IOException {
-        String topology = TOPOLOGY.replace("role = \"manager\"", "role = \"manager\"  exclusive = true  labels = { size = \"s\" }");
+        String topology = TOPOLOGY.replace(
+                "role = \"manager\"", "role = \"manager\"  exclusive = true  labels = { size = \"s\" }");
         create(topology);
 
         run(0, topology, "apply", "-auto-approve", "-replace=node.m[\"alpha\"]");
@@ -258,12 +278,17 @@ class DeclaredVolumesTest {
 
     private List<? extends JsonNode> runningTasks() {
         swarm().reconcile();
-        return swarm().objects("tasks").stream().filter(task -> new SwarmTask(task).runsAsDesired()).toList();
+        return swarm().objects("tasks").stream()
+                .filter(task -> new SwarmTask(task).runsAsDesired())
+                .toList();
     }
 
     private String hostOf(JsonNode task) {
         return fleet.names().stream()
-                .filter(name -> fleet.engine(name).member().nodeId().equals(task.path("NodeID").asString()))
+                .filter(name -> fleet.engine(name)
+                        .member()
+                        .nodeId()
+                        .equals(task.path("NodeID").asString()))
                 .findFirst()
                 .orElseThrow();
     }
