@@ -1,5 +1,6 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.SwarmTask;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
@@ -72,6 +73,15 @@ final class FakeRoutes {
         }
         if (path.startsWith("/exec/") || (path.startsWith("/containers/") && path.endsWith("/exec"))) {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
+        }
+        FakeSwarm swarm = engine.swarm();
+        if (swarm != null && path.matches("/containers/ctask\\w+/json")) {
+            boolean running = swarm.objects("tasks").stream()
+                    .map(SwarmTask::new)
+                    .anyMatch(task -> path.contains("/" + task.containerId() + "/") && task.isRunning());
+            ObjectNode container = EngineJson.object();
+            container.putObject("State").put("Running", running);
+            return FakeResponse.ok(container);
         }
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
             String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);

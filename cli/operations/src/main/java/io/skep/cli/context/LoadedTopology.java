@@ -62,7 +62,8 @@ public record LoadedTopology(
         TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems);
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
-                .map(declared -> components.withDerivedConfiguration(declared, problems));
+                .map(declared -> components.withDerivedConfiguration(declared, problems))
+                .filter(_ -> !problems.hasErrors());
         new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), topology);
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);

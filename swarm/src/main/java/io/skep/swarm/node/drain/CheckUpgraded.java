@@ -1,5 +1,7 @@
 package io.skep.swarm.node.drain;
 
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -98,6 +100,8 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             boolean shouldRun = task.shouldRun() && !wasDegraded(snapshot, task.serviceId());
             if (shouldRun && !task.isRunning()) {
                 return Optional.of("a task on the node is " + ReplicaStatus.describeTask(task));
+            } else if (shouldRun && hasStopped(context, task)) {
+                return Optional.of("the container of a task on the node is not running");
             }
         }
         if (hadOverlayConnectivity(context)
@@ -139,6 +143,15 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
                                             .sum()
                                     < service.replicas();
                 });
+    }
+
+    /** After a restart, the managers have a task's earlier state until its node reports again, which may be well after it is ready. */
+    private boolean hasStopped(ApplyContext context, SwarmTask task) throws RemoteException, InterruptedException {
+        return !task.containerId().isEmpty()
+                && HostEngines.reader(context, address)
+                        .find(ApiPath.to("/containers", task.containerId(), "json"))
+                        .filter(container -> container.at("/State/Running").asBoolean(false))
+                        .isEmpty();
     }
 
     private boolean hadOverlayConnectivity(ApplyContext context) {

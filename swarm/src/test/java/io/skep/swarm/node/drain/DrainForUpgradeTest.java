@@ -244,6 +244,18 @@ class DrainForUpgradeTest {
     }
 
     @Test
+    void a_task_that_the_managers_still_list_as_running_needs_its_container() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        createService(fleet, "web", 1, "stop-first", true, "node.role==worker");
+        fleet.context.run(List.of(new SnapshotServices(B)));
+        String task = fleet.swarmOf("a").objects("tasks").getFirst().path("ID").asString();
+        fleet.swarmOf("a").byHand("tasks", task, json -> json.withObject("/Status/ContainerStatus").put("ContainerID", "gone"));
+
+        assertThatThrownBy(() -> new CheckUpgraded(B, "").run(fleet.context))
+                .hasMessageContaining("the container of a task on the node is not running");
+    }
+
+    @Test
     void a_retried_drain_still_waits_for_the_tasks_it_stopped() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         createService(fleet, "web", 2, "stop-first", true);
