@@ -113,6 +113,7 @@ class DatabaseOnVolumeTest {
     private static Lab lab;
     private static RowWriter writer;
     private static List<String> files;
+    private static String holder = "alpha";
 
     @BeforeAll
     static void create() throws Exception {
@@ -196,7 +197,8 @@ class DatabaseOnVolumeTest {
         example.edit("  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\" }\n", "");
         shell("bravo", "mkdir /srv/only-here");
         assertThat(apply(0)).contains("alpha keeps its old copy");
-        assertIntactOn("bravo");
+        holder = "bravo";
+        assertIntactOn(holder);
         assertThat(shell("alpha", "cat /var/lib/docker/volumes/db.old-*/_data/odd/file"))
                 .containsExactly("text");
         assertThat(shell("bravo", "cat /root/.ssh/authorized_keys")).noneMatch(line -> line.contains("skep-volume"));
@@ -215,9 +217,9 @@ class DatabaseOnVolumeTest {
 
         assertThat(killedAt)
                 .anyMatch(point -> point.contains("stopping db"))
-                .anyMatch(point -> point.contains("Drain bravo"));
+                .anyMatch(point -> point.contains("Drain " + holder));
         assertThat(machines()).hasSize(3).doesNotContainAnyElementsOf(before);
-        assertIntactOn("bravo");
+        assertIntactOn(holder);
         skep.succeed("plan", "-detailed-exitcode");
     }
 
@@ -254,20 +256,19 @@ class DatabaseOnVolumeTest {
             String output = apply(0);
             Set<Long> backedUp = writer.awaitWrites();
             output += apply(0, "volume", "backup", "db");
-            assertIntactOn("bravo");
+            assertIntactOn(holder);
             output += apply(0, "volume", "restore", "db", "-to", "drill", "-auto-approve");
-            assertThat(shell("bravo", DESCRIBE_FILES.replace("/db/", "/drill/")))
-                    .isEqualTo(files);
+            assertThat(shell(holder, DESCRIBE_FILES.replace("/db/", "/drill/"))).isEqualTo(files);
             output += apply(0, "status");
 
-            lab.docker("rm", "--force", "--volumes", lab.topology() + "-bravo");
+            lab.docker("rm", "--force", "--volumes", lab.topology() + "-" + holder);
             String plan = apply(0, "plan", "-out=next.plan");
             assertThat(plan).containsPattern("This plan restores snapshot \\w{8} of \\S+ which is \\d+ minutes? old");
             output += plan + apply(0, "apply", "next.plan");
 
             writer.awaitWrites();
-            assertThat(RowWriter.rowsAt(addressOf("bravo"))).containsAll(backedUp);
-            assertThat(shell("bravo", DESCRIBE_FILES)).isEqualTo(files);
+            assertThat(RowWriter.rowsAt(addressOf(holder))).containsAll(backedUp);
+            assertThat(shell(holder, DESCRIBE_FILES)).isEqualTo(files);
             skep.succeed("plan", "-detailed-exitcode");
             for (String secret : SECRETS.values()) {
                 assertThat(output).doesNotContain(secret);

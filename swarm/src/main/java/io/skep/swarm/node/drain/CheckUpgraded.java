@@ -1,7 +1,5 @@
 package io.skep.swarm.node.drain;
 
-import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -11,8 +9,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.ClusterStep;
+import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.node.membership.NetworkAgent;

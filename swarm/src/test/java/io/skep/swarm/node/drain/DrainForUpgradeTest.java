@@ -249,7 +249,11 @@ class DrainForUpgradeTest {
         createService(fleet, "web", 1, "stop-first", true, "node.role==worker");
         fleet.context.run(List.of(new SnapshotServices(B)));
         String task = fleet.swarmOf("a").objects("tasks").getFirst().path("ID").asString();
-        fleet.swarmOf("a").byHand("tasks", task, json -> json.withObject("/Status/ContainerStatus").put("ContainerID", "gone"));
+        fleet.swarmOf("a")
+                .byHand(
+                        "tasks",
+                        task,
+                        json -> json.withObject("/Status/ContainerStatus").put("ContainerID", "gone"));
 
         assertThatThrownBy(() -> new CheckUpgraded(B, "").run(fleet.context))
                 .hasMessageContaining("the container of a task on the node is not running");
