@@ -21,6 +21,7 @@ prepare_fast_tests() {
     ready_ssh_client
     ready_key_reader
     ready_git
+    command -v restic >/dev/null 2>&1 || install_packages "restic, against which the backup scripts are tested," restic
 }
 
 # An engine that answers, and Testcontainers without its helper images from the Internet.

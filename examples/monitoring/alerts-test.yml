@@ -143,3 +143,27 @@ tests:
               summary: Job report failed or missed its last run.
               description: Run skep status.
       - { alertname: SkepScheduledJobFailed, eval_time: 35m, exp_alerts: *report }
+
+  - interval: 1m
+    input_series:
+      - { series: 'skep_backup_failed{volume="db"}', values: 0x9 1x9 0x20 }
+      - { series: 'skep_backup_late{volume="db"}', values: 0x29 1x10 }
+      - { series: 'skep_volume_active{volume="db"}', values: 1x19 0x20 }
+    alert_rule_test:
+      - { alertname: SkepBackupFailed, eval_time: 25m, exp_alerts: [] }
+      - alertname: SkepBackupFailed
+        eval_time: 15m
+        exp_alerts: &backup
+          - exp_labels: { severity: warning, volume: db }
+            exp_annotations:
+              summary: The backup of volume db failed or is late.
+              description: Run skep status.
+      - { alertname: SkepBackupFailed, eval_time: 35m, exp_alerts: *backup }
+      - { alertname: SkepVolumeUnavailable, eval_time: 25m, exp_alerts: [] }
+      - alertname: SkepVolumeUnavailable
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: { severity: critical, volume: db }
+            exp_annotations:
+              summary: No task can use volume db.
+              description: Run skep status.

@@ -58,6 +58,23 @@ groups:
           summary: "Job {{ $labels.service }} failed or missed its last run."
           description: "Run skep status."
 
+      - alert: SkepVolumeUnavailable
+        expr: skep_volume_active == 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No task can use volume {{ $labels.volume }}."
+          description: "Run skep status."
+
+      - alert: SkepBackupFailed
+        expr: skep_backup_failed == 1 or skep_backup_late == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backup of volume {{ $labels.volume }} failed or is late."
+          description: "Run skep status."
+
       - alert: SkepDrift
         expr: skep_resources_drifted > 0
         for: 30m

@@ -23,6 +23,7 @@ import io.skep.cli.command.operate.RestartCommand;
 import io.skep.cli.command.operate.StartCommand;
 import io.skep.cli.command.operate.StopCommand;
 import io.skep.cli.command.operate.SwarmCommand;
+import io.skep.cli.command.operate.VolumeCommand;
 import io.skep.cli.command.state.AdoptCommand;
 import io.skep.cli.command.state.ForceUnlockCommand;
 import io.skep.cli.command.state.ImportCommand;
@@ -93,6 +94,7 @@ final class Subcommands {
                             new Subcommand("stop", StopCommand::new),
                             new Subcommand("start", StartCommand::new),
                             new Subcommand("restart", RestartCommand::new),
+                            new Subcommand("volume", VolumeCommand::new),
                             new Subcommand("swarm", SwarmCommand::new))),
             new HelpGroup(
                     "Write a topology",

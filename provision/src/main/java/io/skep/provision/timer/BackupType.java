@@ -70,6 +70,7 @@ public final class BackupType extends TimerType {
     protected Address hostToRead(ReadContext context, RefreshTarget target) {
         Address stored = super.hostToRead(context, target);
         return context.observed(stored) instanceof Observed.Present
+                        && !(context.observed(stored.engine()) instanceof Observed.Unreachable)
                 ? stored
                 : hostOf(target.address(), target.desired().orElseGet(target::spec));
     }

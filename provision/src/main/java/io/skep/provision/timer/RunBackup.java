@@ -9,8 +9,12 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 
-/** Runs a volume's backup script now. The backup goes on if skep stops waiting for it. */
-public record RunBackup(Address address, Address target, String volume) implements Step {
+/**
+ * Runs a volume's backup script now. The backup goes on if skep stops waiting for it.
+ *
+ * @param stamp is new for each backup, or else the host would answer with the result of an earlier one
+ */
+public record RunBackup(Address address, Address target, String volume, String stamp) implements Step {
 
     static Command command(String volume) {
         return Command.mutating("sh", TimerCommands.DIRECTORY + BackupScript.timerOf(volume), "now")

@@ -26,6 +26,10 @@ import java.util.TreeSet;
 /** The {@code volume} block. With a {@code host} it declares a local volume and its backups, and with a {@code driver} a cluster volume. */
 public final class VolumeBlock implements BlockType {
 
+    public static final String NAME_RULE =
+            "A volume's name has two or more letters, digits, dots, dashes or underscores, starts with a"
+                    + " letter or digit, and contains neither \".incoming\" nor \".backup\".";
+
     private static final Set<String> LOCAL_FIELDS = Set.of(Kinds.HOST, "name", Kinds.BACKUP);
 
     private final ClusterBlock cluster =
@@ -102,12 +106,8 @@ public final class VolumeBlock implements BlockType {
             }
         }
         LocalVolumeSpec volume = LocalVolumeSpec.of(spec);
-        if (!volume.name().matches("[A-Za-z0-9][\\w.-]+") || volume.name().matches(".*\\.(incoming|backup).*")) {
-            invalid(
-                    block,
-                    "name",
-                    "A volume's name has at least two characters, starts with a letter or digit, and contains neither"
-                            + " \".incoming\" nor \".backup\". Set \"name\".");
+        if (!isValidName(volume.name())) {
+            invalid(block, "name", NAME_RULE + " Set \"name\".");
         }
         Address host = volume.hostAddress();
         SortedSet<Address> dependencies = new TreeSet<>(block.dependencies());
@@ -131,6 +131,10 @@ public final class VolumeBlock implements BlockType {
                             .toString()));
         }
         return resources;
+    }
+
+    public static boolean isValidName(String name) {
+        return name.matches("[A-Za-z0-9][\\w.-]+") && !name.matches(".*\\.(incoming|backup).*");
     }
 
     private static void invalid(EvaluatedBlock block, String field, String detail) {

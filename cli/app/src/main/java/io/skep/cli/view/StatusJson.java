@@ -66,6 +66,11 @@ public final class StatusJson {
                                 .toList())
                 .with("swarm", cluster.swarm().map(StatusJson::swarmJson).orElse(null))
                 .with(
+                        "volumes",
+                        cluster.volumes().stream()
+                                .map(volume -> VolumesView.json(volume).map())
+                                .toList())
+                .with(
                         "legacy_swarm",
                         cluster.legacy().stream().map(LegacySwarmJson::of).toList())
                 .with("problems", problems.lines())

@@ -4,6 +4,7 @@ import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ClusterReading;
 import io.skep.cli.health.Problem;
+import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
@@ -14,6 +15,7 @@ import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SubnetUsage;
 import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,6 +89,7 @@ public final class StatusMetrics {
                         drift.address().toString()));
         health.hosts().forEach(host -> addHost(host.address(), cluster));
         health.certificates().forEach(this::addCertificate);
+        cluster.volumes().forEach(this::addVolume);
         if (cluster.swarm().isPresent() || cluster.swarmError().isPresent()) {
             text.flag(
                     "skep_swarm_up",
@@ -202,6 +205,38 @@ public final class StatusMetrics {
                     labels);
             text.flag("skep_job_last_run_success", "Whether that run completed.", last.succeeded(), labels);
         });
+    }
+
+    /** The backups have no host label, so that their series outlast a move. */
+    private void addVolume(VolumeHealth volume) {
+        String[] labels = {"volume", volume.name()};
+        text.flag(
+                "skep_volume_active",
+                "Whether tasks can use the declared volume on its host.",
+                volume.status() == LocalVolumeSpec.Status.ACTIVE,
+                "volume",
+                volume.name(),
+                "host",
+                volume.host().label());
+        if (volume.record().isPresent()) {
+            text.flag(
+                    "skep_backup_failed",
+                    "Whether the volume's last backup failed.",
+                    volume.backupFailure().isPresent(),
+                    labels);
+            text.flag(
+                    "skep_backup_late",
+                    "Whether a backup is more than an hour late.",
+                    volume.missed().isPresent(),
+                    labels);
+            text.flag("skep_backup_running", "Whether a backup is under way.", volume.isBackingUp(), labels);
+        }
+        volume.lastBackup()
+                .ifPresent(time -> text.gauge(
+                        "skep_backup_last_success_timestamp_seconds",
+                        "When the last good backup began.",
+                        time.getEpochSecond(),
+                        labels));
     }
 
     private void addCertificate(CertificateHealth certificate) {

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Renders the output of {@code skep status}: tables of hosts, nodes, services and networks, followed by the problems. */
+/** Renders the output of {@code skep status}: tables of hosts, nodes, services, networks and volumes, followed by the problems. */
 public record StatusView(ClusterReading cluster, ClusterHealth health) {
 
     public String render(ProblemsView problems) {
@@ -40,6 +40,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                         .orElse("")
                 + renderHosts()
                 + cluster.swarm().map(StatusView::renderSwarm).orElse("")
+                + new VolumesView(health.inputs().now()).status(cluster.volumes())
                 + new LegacySwarmView(cluster.legacy()).text()
                 + (health.problems().isEmpty() ? "\n" : "\nNeeds attention:\n\n")
                 + problems.text("No drift.");

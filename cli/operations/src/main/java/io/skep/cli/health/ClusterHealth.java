@@ -44,6 +44,7 @@ public record ClusterHealth(
         List<Problem> problems = new ArrayList<>(new SwarmProblems(inputs, remedies).find(unmanaged));
         problems.addAll(new HostProblems(inputs, remedies).find());
         certificates.forEach(certificate -> certificate.problem().ifPresent(problems::add));
+        inputs.volumes().forEach(volume -> problems.addAll(volume.problems(inputs, remedies)));
         problems.addAll(new StateProblems(inputs, remedies).find(drift));
         problems.sort(Comparator.comparing(problem -> !problem.isError()));
         return new ClusterHealth(inputs, List.copyOf(problems), hosts, unmanaged, certificates, drift);

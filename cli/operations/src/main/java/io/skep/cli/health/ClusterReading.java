@@ -31,7 +31,8 @@ public record ClusterReading(
         SortedMap<Address, HostProbe> probes,
         Optional<SwarmStatus> swarm,
         Optional<String> swarmError,
-        List<NextStep> outageSteps) {
+        List<NextStep> outageSteps,
+        List<VolumeHealth> volumes) {
 
     /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
     public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
@@ -51,7 +52,8 @@ public record ClusterReading(
             }
             SortedMap<Address, HostProbe> probes = new TreeMap<>();
             probing.get().forEach(probe -> probes.put(probe.host(), probe));
-            return new ClusterReading(state, refresh, probes, swarm, swarmError, outageSteps);
+            return new ClusterReading(
+                    state, refresh, probes, swarm, swarmError, outageSteps, VolumeHealth.readAll(state, context));
         }
     }
 

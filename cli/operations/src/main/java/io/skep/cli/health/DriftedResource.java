@@ -6,6 +6,7 @@ import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.node.model.ManualDrain;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
 
     private static final Set<String> HOST_KINDS = Set.of(Kinds.HOST, Kinds.ENGINE, Kinds.NODE);
 
-    /** Returns the drift, except for a certificate's status, a stopped host and a drain by {@code skep drain}. */
+    /** Returns the drift, except for the status of a certificate or a volume, a stopped host and a drain by {@code skep drain}. */
     static List<DriftedResource> list(RefreshResult refresh) {
         return refresh.drift().stream()
                 .map(change -> new DriftedResource(
@@ -42,6 +43,7 @@ public record DriftedResource(Address address, boolean gone, List<String> attrib
                 ? update.differences().stream()
                         .map(Difference::path)
                         .filter(path -> !(drained && path.equals("availability")))
+                        .filter(path -> !(change.address().is(Kinds.VOLUME) && path.equals(LocalVolumeSpec.STATUS)))
                         .filter(path -> !CertificateHealth.isStatus(change.address(), path))
                         .toList()
                 : List.of();

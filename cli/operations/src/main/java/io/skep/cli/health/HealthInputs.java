@@ -60,6 +60,11 @@ public record HealthInputs(
         return cluster.filter(reading -> isCreated(reading.state(), address)).map(reading -> reading.observed(address));
     }
 
+    /** Returns the declared volumes. There are none until the hosts have been read. */
+    public List<VolumeHealth> volumes() {
+        return cluster.map(ClusterReading::volumes).orElse(List.of());
+    }
+
     Optional<HostProbe> probe(Address host) {
         return cluster.map(reading -> reading.probes().get(host));
     }

@@ -26,6 +26,7 @@ public record Problem(
         SWARM,
         SERVICE,
         NETWORK,
+        VOLUME,
         CERTIFICATE,
         RESOURCE,
         TOPOLOGY

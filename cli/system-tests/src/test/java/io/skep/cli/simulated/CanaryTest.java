@@ -30,6 +30,9 @@ class CanaryTest {
             "status",
             "status -json",
             "status -prometheus",
+            "volume list",
+            "volume snapshots try-volume-backup-password",
+            "volume backup try-volume-backup-password",
             "ps -all",
             "ps -all -json",
             "logs try-service-env",
@@ -107,6 +110,9 @@ class CanaryTest {
                         "stack.environment",
                         "node.labels",
                         "hook.environment",
+                        "volume.backup.repository",
+                        "volume.backup.password",
+                        "volume.backup.environment",
                         "secret.value");
         assertThat(REFUSED).contains("hook.local", "host.name", "host.driver \"generic\".address");
         assertThat(WITHOUT_VALID_VALUE)

@@ -71,6 +71,20 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry("network.pool.ip_range", List.of("\"10.57.0.0/25\"", "\"10.57.0.128/25\"")),
             // The value is followed by the block it requires, so that the block is absent in the other phases.
             Map.entry("network.ipv6", List.of("true\npool {\nsubnet = \"fd00:58::/64\"\n}", "false")),
+            // A volume cannot be renamed, so this only spells out the default.
+            Map.entry("volume.name", List.of("\"try-name\"")),
+            Map.entry("volume.host", List.of("host.one", "host.two")),
+            Map.entry("volume.backup.repository", List.of("\"/alpha\"", "\"/beta\"")),
+            Map.entry(
+                    "volume.backup.password", List.of("sensitive(file(\"one.pem\"))", "sensitive(file(\"two.pem\"))")),
+            Map.entry(
+                    "volume.backup.environment", List.of("{ A = \"" + CanaryField.CANARY + "\" }", "{ B = \"it's\" }")),
+            Map.entry("volume.backup.schedule", List.of("\"0 3 * * *\"", "\"@hourly\"")),
+            Map.entry("volume.backup.time_zone", List.of("\"Europe/Berlin\"", "\"Asia/Tokyo\"")),
+            Map.entry("volume.backup.keep", List.of("{ daily = 7 }", "{ last = 2, weekly = 4 }")),
+            Map.entry(
+                    "volume.backup.service",
+                    List.of("\"alpha\"\ncommand = [\"sync\"]", "\"beta\"\ncommand = [\"sync\"]")),
             Map.entry("swarm.upgrade.canary", List.of("[\"one\"]", "[\"two\"]")),
             Map.entry("swarm.cert_expiry", List.of("\"2h\"", "\"3h\"")),
             Map.entry("swarm.default_addr_pool", List.of("[\"10.60.0.0/16\"]", "[\"10.61.0.0/16\"]")),
@@ -154,6 +168,7 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
     /** Fields that only control how skep works, so changing them does not change the resource. */
     private static final Set<String> CAUSES_NO_CHANGE = Set.of(
             "service.wait",
+            "volume.name",
             "swarm.log.driver",
             "swarm.log.options",
             "swarm.upgrade.batch",
@@ -218,6 +233,11 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
                 + attribute.name();
     }
 
+    /** Returns the address of the resource that the field belongs to. */
+    String address() {
+        return (key().startsWith("volume.backup.") ? "backup" : kind) + "." + name();
+    }
+
     /** Returns a resource block with the field as it is in the given lifecycle phase. */
     String block(String phase, Map<String, String> defaults) {
         return kind + " \"" + name() + "\" {\n" + body(phase, defaults) + "}\n";
@@ -234,6 +254,11 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
     /** Returns the body of a block in which the field has the given expression, or is absent. */
     String body(Optional<String> expression, Map<String, String> defaults) {
         TreeMap<String, String> lines = new TreeMap<>(defaults);
+        if (key().matches("volume\\.(host|name|backup\\..*)")) {
+            // These fields are those of a local volume.
+            lines.remove("driver");
+            lines.put("host", key().equals("volume.host") ? "host.two" : "host.one");
+        }
         StringBuilder nestedBlocks = new StringBuilder();
         if (expression.isPresent()) {
             String value = expression.get();

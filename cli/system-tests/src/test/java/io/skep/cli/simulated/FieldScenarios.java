@@ -193,7 +193,7 @@ public abstract class FieldScenarios {
             if (phase.equals("set") || phase.equals("changed")) {
                 samples.stream()
                         .filter(FieldSample::causesChange)
-                        .forEach(sample -> assertThat(output).as(phase).contains(kind + "." + sample.name()));
+                        .forEach(sample -> assertThat(output).as(phase).contains(sample.address()));
             }
         }
     }

@@ -76,6 +76,8 @@ class FieldScenariosTest extends FieldScenarios {
 
     @Test
     void volume_fields_converge() throws IOException {
+        Files.writeString(directory().resolve("one.pem"), "first password");
+        Files.writeString(directory().resolve("two.pem"), "second password");
         verifyFields("volume", REFERENCED_RESOURCES, Map.of("driver", "\"csi\""));
     }
 

@@ -40,6 +40,13 @@ class MonitoringTest {
               swarm { role = "manager" }
             }
             tls { clients = ["alice"] }
+            volume "db" {
+              host = host.m["a"]
+              backup {
+                repository = "/backups"
+                password   = sensitive(file("password"))
+              }
+            }
             network "back" { subnet = "10.20.0.0/28" }
             service "web" {
               image    = "web:1"
@@ -62,6 +69,7 @@ class MonitoringTest {
         world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, world, clock);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        Files.writeString(directory.resolve("password"), "correct horse");
     }
 
     private void apply() {
@@ -84,8 +92,9 @@ class MonitoringTest {
                 .replace("{}", "");
     }
 
-    /** Also runs the job, so that every metric has a sample. */
+    /** Also runs the job and a backup, so that every metric has a sample. */
     private void causeDrift() {
+        world.write("a", "/var/lib/skep/timers/volume-db.backup/good", "1767225600");
         for (FakeSwarm swarm : world.swarms()) {
             TimersTest.start(swarm, "report");
             swarm.objects("services").stream()

@@ -147,7 +147,7 @@ public record FleetPage(
                         .toList(),
                 CertificateRow.list(health),
                 health.drift().stream().map(DriftRow::of).toList(),
-                VolumeRow.list(volumes.volumes(), overview),
+                VolumeRow.list(volumes.volumes(), overview, health.inputs().volumes()),
                 volumes.unread().stream().map(Address::label).toList());
     }
 }

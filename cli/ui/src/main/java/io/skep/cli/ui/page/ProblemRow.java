@@ -95,6 +95,7 @@ record ProblemRow(
         return switch (problem.subject().kind()) {
             case HOST, NODE, SWARM -> "hosts";
             case SERVICE -> "services";
+            case VOLUME -> "volumes";
             case NETWORK -> "networks";
             case CERTIFICATE -> "certificates";
             case RESOURCE -> problem.check().equals("drift") ? "drift" : "";

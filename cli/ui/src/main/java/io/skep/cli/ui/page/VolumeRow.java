@@ -1,10 +1,13 @@
 package io.skep.cli.ui.page;
 
+import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.VolumeListing.ListedVolume;
 import io.skep.swarm.task.TaskInfo;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +16,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A volume of one host, or a cluster volume.
  *
- * @param kind {@code local}, {@code external} if only its mount is on the host, or {@code cluster}
+ * @param kind {@code local}, {@code declared}, {@code external} if only its mount is on the host, or {@code cluster}
  * @param hostIds the host that has it or, for a cluster volume, those whose tasks use it
  * @param services the services that mount a volume of this name, on any host
+ * @param backup empty unless the volume is declared with backups
  */
 record VolumeRow(
         String name,
@@ -28,9 +33,28 @@ record VolumeRow(
         List<String> hostIds,
         List<String> services,
         String status,
-        Tone tone) {
+        Tone tone,
+        Optional<BackupCell> backup) {
 
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
+
+    /** @param text what there is to say besides the time of the last good backup */
+    record BackupCell(Optional<Instant> lastGood, String text, Tone tone) {
+        static BackupCell of(VolumeHealth volume) {
+            String trouble = volume.record().isEmpty()
+                    ? "unknown"
+                    : volume.backupFailure().isPresent()
+                            ? "failed"
+                            : volume.missed().isPresent() ? "late" : "";
+            Optional<Instant> last = volume.lastBackup();
+            if (volume.isBackingUp()) {
+                return new BackupCell(last, "running", Tone.BUSY);
+            }
+            return trouble.isEmpty()
+                    ? new BackupCell(last, last.isEmpty() ? "none yet" : "", Tone.IDLE)
+                    : new BackupCell(last, trouble, Tone.WARNING);
+        }
+    }
 
     /** A service's mount of a volume, and the hosts on which its tasks run. */
     private record VolumeUse(String service, ServiceSpec.Mount mount, Set<Address> hosts) {
@@ -69,15 +93,41 @@ record VolumeRow(
         }
     }
 
-    static List<VolumeRow> list(List<ListedVolume> listed, Optional<SwarmOverview> swarm) {
+    static List<VolumeRow> list(List<ListedVolume> listed, Optional<SwarmOverview> swarm, List<VolumeHealth> declared) {
         List<VolumeUse> uses = swarm.map(VolumeRow::uses).orElse(List.of());
         Map<String, ListedVolume> volumes = new TreeMap<>();
         Stream.concat(listed.stream(), uses.stream().flatMap(VolumeUse::implied))
                 .forEach(volume -> volumes.putIfAbsent(volume.name() + " " + volume.host(), volume));
-        return volumes.values().stream()
-                .map(volume -> of(
-                        volume, uses.stream().filter(use -> use.matches(volume)).toList()))
+        Map<String, VolumeHealth> health = new TreeMap<>();
+        for (VolumeHealth volume : declared) {
+            String key = volume.name() + " " + Optional.of(volume.host());
+            health.put(key, volume);
+            volumes.putIfAbsent(key, new ListedVolume(volume.name(), "local", Optional.of(volume.host()), "", false));
+        }
+        return volumes.entrySet().stream()
+                .map(entry -> of(
+                                entry.getValue(),
+                                uses.stream()
+                                        .filter(use -> use.matches(entry.getValue()))
+                                        .toList())
+                        .with(health.get(entry.getKey())))
                 .toList();
+    }
+
+    private VolumeRow with(@Nullable VolumeHealth declared) {
+        if (declared == null) {
+            return this;
+        }
+        boolean active = declared.status() == Status.ACTIVE;
+        return new VolumeRow(
+                name,
+                "declared",
+                driver,
+                hostIds,
+                services,
+                active ? status : declared.statusWord(),
+                active ? tone : declared.status() == Status.LOST ? Tone.ERROR : Tone.WARNING,
+                declared.schedule().map(_ -> BackupCell.of(declared)));
     }
 
     private static List<VolumeUse> uses(SwarmOverview swarm) {
@@ -108,6 +158,7 @@ record VolumeRow(
                         .toList(),
                 uses.stream().map(VolumeUse::service).distinct().sorted().toList(),
                 inUse ? "in use" : uses.isEmpty() ? "no service" : users.isEmpty() ? "no task" : "tasks run elsewhere",
-                inUse ? Tone.OK : Tone.IDLE);
+                inUse ? Tone.OK : Tone.IDLE,
+                Optional.empty());
     }
 }

@@ -46,7 +46,7 @@ class VolumeRowTest {
                 new ListedVolume("spare", "local", B, "", true),
                 new ListedVolume("disk", "csi", Optional.empty(), "fast", true));
 
-        assertThat(VolumeRow.list(listed, Optional.of(swarm)))
+        assertThat(VolumeRow.list(listed, Optional.of(swarm), List.of()))
                 .map(row ->
                         row.name() + " " + row.kind() + " " + row.hostIds() + " " + row.services() + " " + row.status())
                 .containsExactly(

@@ -3,9 +3,15 @@
 import { element } from "../dom.js";
 import { matches } from "../format.js";
 import { STATUS_COLUMN, table } from "../table.js";
-import { card, empty, heading, hostLink, route } from "../widgets.js";
+import { badge, card, empty, heading, hostLink, route, time } from "../widgets.js";
 
 /** @import {Page, Volume} from "../types.js" */
+
+const BACKUP_COLUMN = {
+  title: "Last good backup",
+  value: (/** @type {Volume} */ { backup }) => backup?.lastGood ?? "",
+  cell: (/** @type {Volume} */ { backup }) => element("span.chips", {}, backup?.lastGood && time(backup.lastGood), backup?.text && badge(backup.tone, backup.text)),
+};
 
 /**
  * Returns false if no volume matches the search.
@@ -26,6 +32,7 @@ function volumeTable(page, volumes) {
       value: ({ services }) => services.join(),
       cell: ({ services }) => element("span.chips", {}, services.map((name) => element("a", { href: route("services", name), "data-item": "" }, name))),
     },
+    ...(volumes.some(({ backup }) => backup) ? [BACKUP_COLUMN] : []),
     { title: "Kind", wide: true, value: ({ kind }) => kind },
     { title: "Driver", wide: true, value: ({ driver }) => driver },
   ]);
@@ -46,7 +53,7 @@ export function volumeCard(page, test) {
 export function volumesView(page) {
   const unknown = page.fleet.hostsWithUnknownVolumes;
   return [
-    heading("Volumes", "A local volume stays on its host when a task moves. Anonymous volumes are not listed."),
+    heading("Volumes", "A local volume stays on its host when a task moves, and a declared one keeps its tasks there. Anonymous volumes are not listed."),
     card(
       page,
       { title: "All volumes", source: "volumes" },

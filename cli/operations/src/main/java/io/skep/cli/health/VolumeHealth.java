@@ -1,0 +1,167 @@
+package io.skep.cli.health;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.cli.health.Problem.SubjectKind;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Cron;
+import io.skep.provision.resource.OnHostType;
+import io.skep.provision.timer.BackupRecord;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A declared volume and its backups.
+ *
+ * @param host the host that has the data, or else the one that had it last
+ * @param schedule empty if the volume has no backups
+ * @param record empty if the backups' timer is missing or could not be read
+ * @param missed the time of the backup that is late
+ */
+public record VolumeHealth(
+        Address address,
+        String name,
+        Address host,
+        Status status,
+        Optional<Cron> schedule,
+        Optional<BackupRecord> record,
+        Optional<Instant> missed) {
+
+    /** Reads the declared volumes that skep has finished creating, after a refresh. */
+    public static List<VolumeHealth> readAll(State state, ReadContext context) throws InterruptedException {
+        return FanOut.map(
+                state.resources().values().stream()
+                        .filter(stored -> stored.address().is(Kinds.VOLUME)
+                                && LocalVolumeSpec.ifLocal(stored.spec()).isPresent()
+                                && HealthInputs.isCreated(state, stored.address()))
+                        .toList(),
+                stored -> read(state, context, stored));
+    }
+
+    private static VolumeHealth read(State state, ReadContext context, ResourceState stored)
+            throws InterruptedException {
+        Observed observed = context.observed(stored.address());
+        LocalVolumeSpec volume =
+                LocalVolumeSpec.of(observed instanceof Observed.Present present ? present.values() : stored.spec());
+        Status status = switch (observed) {
+            case Observed.Present _ -> volume.status();
+            case Observed.Absent _ -> Status.LOST;
+            case Observed.Foreign _ -> Status.UNDECLARED;
+            case Observed.Unreachable _ -> Status.UNREACHABLE;
+        };
+        Address backup = stored.address().as(Kinds.BACKUP);
+        Optional<Cron> schedule = state.resource(backup)
+                .map(found -> BackupSpec.of(found.spec()))
+                .map(spec -> Cron.parse(spec.schedule(), spec.timeZone()));
+        Optional<BackupRecord> record = Optional.empty();
+        if (context.observed(backup) instanceof Observed.Present timer) {
+            try {
+                record = Optional.of(
+                        BackupRecord.read(context, OnHostType.hostOf(backup, timer.values()), volume.name()));
+            } catch (RemoteException e) {
+                context.progress("warning: " + e.getMessage());
+            }
+        }
+        return new VolumeHealth(
+                stored.address(),
+                volume.name(),
+                volume.hostAddress(),
+                status,
+                schedule,
+                record,
+                record.flatMap(found -> schedule.flatMap(cron -> found.missed(cron, context.now()))));
+    }
+
+    public Optional<Instant> lastBackup() {
+        return record.flatMap(BackupRecord::lastGood);
+    }
+
+    public Optional<String> backupFailure() {
+        return record.flatMap(BackupRecord::failure);
+    }
+
+    public boolean isBackingUp() {
+        return record.flatMap(BackupRecord::runningSince).isPresent();
+    }
+
+    /** Returns the status as plans show it. */
+    public String statusWord() {
+        return status.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A missing or changed timer is reported as drift. */
+    List<Problem> problems(HealthInputs inputs, Remedies remedies) {
+        List<Problem> problems = new ArrayList<>();
+        Subject subject = Subject.of(SubjectKind.VOLUME, name);
+        if (status != Status.ACTIVE && !inputs.isChanging()) {
+            problems.add(inactive(subject, remedies));
+        }
+        List<NextStep> backUp = List.of(NextStep.skep("volume", "backup", name));
+        if (backupFailure().isPresent()) {
+            problems.add(Problem.warning(
+                    "backup",
+                    subject,
+                    "The last backup of volume " + name + " failed",
+                    backupFailure().get(),
+                    Problem.manual("Fix the cause on " + host.label() + ".", backUp)));
+        } else if (missed.isPresent()) {
+            problems.add(Problem.warning(
+                    "backup",
+                    subject,
+                    "The backup of volume " + name + " is late",
+                    "it was due at " + missed.get(),
+                    backUp));
+        } else if (record.isEmpty()
+                && inputs.observed(address.as(Kinds.BACKUP)).orElse(null) instanceof Observed.Present) {
+            problems.add(Problem.warning(
+                    "backup",
+                    subject,
+                    "The backups of volume " + name + " could not be checked",
+                    "",
+                    Problem.manual("Check the connection to " + host.label() + ".")));
+        }
+        return problems;
+    }
+
+    private Problem inactive(Subject subject, Remedies remedies) {
+        String message = "Volume " + name + " is " + statusWord();
+        return switch (status) {
+            case LOST ->
+                Problem.error(
+                        "volume",
+                        subject,
+                        message,
+                        "no host has its data",
+                        Problem.manual(
+                                "Bring " + host.label() + " back if you can. Otherwise review what the plan offers.",
+                                remedies.apply()));
+            case UNREACHABLE ->
+                Problem.warning(
+                        "volume",
+                        subject,
+                        message,
+                        "its data on " + host.label() + " cannot be checked",
+                        remedies.hosts().stream()
+                                .filter(each -> each.address().equals(host)
+                                        && each.condition().isError())
+                                .findFirst()
+                                .map(remedies::forHost)
+                                .orElseGet(remedies::apply));
+            case ACTIVE, INACTIVE, OUTDATED, UNDECLARED ->
+                Problem.warning("volume", subject, message, "no task can use it on " + host.label(), remedies.apply());
+        };
+    }
+}

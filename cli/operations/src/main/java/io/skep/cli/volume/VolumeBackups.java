@@ -1,0 +1,185 @@
+package io.skep.cli.volume;
+
+import io.skep.cli.health.VolumeHealth;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.resource.OnHostType;
+import io.skep.provision.timer.RunBackup;
+import io.skep.swarm.data.RestoreVolume;
+import io.skep.swarm.data.Snapshot;
+import io.skep.swarm.data.VolumeBlock;
+import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The backups of the volume that the user named. Changes nothing: it returns steps, or a {@link UserError} that says why there are
+ * none.
+ *
+ * @param context the result of a refresh
+ * @param spec the spec of the backups as it was applied, with its secrets still hidden
+ */
+public record VolumeBackups(ReadContext context, State state, Topology topology, VolumeHealth volume, Entries spec) {
+
+    /** A restore, and the sentences that say what it does. */
+    public record Restore(Step step, Snapshot snapshot, String preview) {}
+
+    /** Finds a declared volume of the state by its name or address. */
+    public static VolumeBackups of(ReadContext context, State state, Topology topology, String name)
+            throws InterruptedException {
+        List<VolumeHealth> volumes = VolumeHealth.readAll(state, context);
+        VolumeHealth volume = Stream.concat(
+                        volumes.stream()
+                                .filter(each -> each.address().toString().equals(name)),
+                        volumes.stream().filter(each -> each.name().equals(name)))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        "The state has no declared volume named " + name + ".", NextStep.skep("volume", "list")));
+        Address backup = volume.address().as(Kinds.BACKUP);
+        Entries spec = state.resource(backup)
+                .map(ResourceState::spec)
+                .or(() -> configured(topology, backup))
+                .orElseThrow(() -> new UserError(
+                        "Volume " + volume.name() + " has no backups.",
+                        NextStep.manual("Add a backup block to " + volume.address() + "."),
+                        NextStep.skep("apply")));
+        return new VolumeBackups(context, state, topology, volume, spec);
+    }
+
+    private static Optional<Entries> configured(Topology topology, Address address) {
+        return Optional.ofNullable(topology.resources().get(address)).map(Resource::spec);
+    }
+
+    /** Returns the step that backs up now. The stamp tells this backup from earlier ones. */
+    public Step backUp(String stamp) {
+        Address backup = volume.address().as(Kinds.BACKUP);
+        return switch (context.observed(backup)) {
+            case Observed.Present timer ->
+                new RunBackup(
+                        backup, OnHostType.hostOf(backup, timer.values()), volume.name(), stamp + "-" + state.serial());
+            case Observed.Unreachable unreachable ->
+                throw new UserError(
+                        "Volume " + volume.name() + " cannot be backed up: " + unreachable.reason(),
+                        NextStep.skep("status"));
+            case Observed.Absent _, Observed.Foreign _ ->
+                throw new UserError(
+                        "The backup timer of volume " + volume.name() + " is not installed.", NextStep.skep("apply"));
+        };
+    }
+
+    /** Returns the snapshots, oldest first. */
+    public List<Snapshot> snapshots(DeferredValues values) throws InterruptedException {
+        try {
+            return Snapshot.list(context, BackupSpec.of(values.reveal(spec)));
+        } catch (RemoteException e) {
+            throw new UserError(
+                    "Volume " + volume.name() + ": " + e.getMessage(),
+                    NextStep.manual(
+                            "Check the backup's repository, password and environment, and that a manager can reach"
+                                    + " the repository."));
+        }
+    }
+
+    /** Returns the snapshot with a short or full ID, or the newest. */
+    private Snapshot find(DeferredValues values, String id) throws InterruptedException {
+        return snapshots(values).reversed().stream()
+                .filter(snapshot -> id.equals(Snapshot.LATEST) || id.startsWith(snapshot.id()))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        "Volume " + volume.name() + " has no snapshot" + (id.equals(Snapshot.LATEST) ? "" : " " + id)
+                                + ".",
+                        NextStep.skep("volume", "snapshots", volume.name())));
+    }
+
+    /** Plans to replace the volume's data. A lost volume returns on the host that the topology names. */
+    public Restore restore(DeferredValues values, String id) throws InterruptedException {
+        boolean lost = volume.status() == Status.LOST;
+        Address host = configured(topology, volume.address())
+                .flatMap(LocalVolumeSpec::ifLocal)
+                .filter(_ -> lost)
+                .map(LocalVolumeSpec::hostAddress)
+                .orElse(volume.host());
+        if (volume.status() == Status.UNREACHABLE) {
+            throw new UserError(
+                    "The present data of volume " + volume.name() + " on " + host.label() + " cannot be reached.",
+                    NextStep.skep("status"));
+        } else if (!(context.observed(host.node()) instanceof Observed.Present)
+                || !(context.observed(host.engine()) instanceof Observed.Present)) {
+            throw new UserError(
+                    "Volume " + volume.name() + " cannot be restored, because " + host.label()
+                            + " is not in the swarm.",
+                    NextStep.skep("apply", "-exclude=" + volume.address()));
+        }
+        Snapshot snapshot = find(values, id);
+        List<String> services = state.resources().keySet().stream()
+                .filter(address -> address.is(Kinds.SERVICE)
+                        && context.observed(address) instanceof Observed.Present service
+                        && LocalVolumeSpec.mountedBy(ServiceSpec.of(service.values()))
+                                .contains(volume.name()))
+                .map(Address::toString)
+                .toList();
+        return new Restore(
+                new RestoreVolume(volume.address(), host, spec, snapshot.id(), RestoreVolume.IN_PLACE),
+                snapshot,
+                "Volume " + volume.name() + " on " + host.label() + " will be restored from "
+                        + snapshot.describe(context.now()) + ".\n"
+                        + (services.isEmpty()
+                                ? "No service mounts it.\n"
+                                : Wording.list(services, services.size())
+                                        + " will pause once the download is complete.\n")
+                        + (lost
+                                ? "The volume is lost, so there is no present data to keep."
+                                : "The present data is kept as an old copy, so the host needs space for both."));
+    }
+
+    /** Plans to restore into a new volume, which skep does not manage. */
+    public Restore drill(DeferredValues values, String id, String name, Optional<String> hostName)
+            throws InterruptedException {
+        if (!VolumeBlock.isValidName(name)) {
+            throw new UserError("Invalid value -to=" + name + ". " + VolumeBlock.NAME_RULE);
+        } else if (Stream.concat(
+                        state.resources().values().stream()
+                                .filter(stored -> stored.address().is(Kinds.VOLUME))
+                                .map(ResourceState::spec),
+                        topology.resources().values().stream()
+                                .filter(resource -> resource.address().is(Kinds.VOLUME))
+                                .map(Resource::spec))
+                .anyMatch(declared -> LocalVolumeSpec.of(declared).name().equals(name))) {
+            throw new UserError(
+                    name + " is a declared volume.",
+                    NextStep.manual("Choose a new name, or leave out -to to restore in place."));
+        }
+        Address host = hostName.map(
+                        given -> HostLookup.resolve(context, List.of(given)).getFirst())
+                .orElse(volume.host());
+        if (!(context.observed(host.engine()) instanceof Observed.Present)) {
+            throw new UserError(
+                    host.label() + " has no engine that responds.", NextStep.manual("Choose another host with -host."));
+        }
+        Snapshot snapshot = find(values, id);
+        return new Restore(
+                new RestoreVolume(volume.address(), host, spec, snapshot.id(), name),
+                snapshot,
+                "The new volume " + name + " on " + host.label() + " will be restored from "
+                        + snapshot.describe(context.now()) + ".\nVolume " + volume.name()
+                        + " and its services are not touched. skep does not manage the new volume, so remove it yourself.");
+    }
+}

@@ -1,0 +1,164 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests backups that stop their services, and {@code skep volume}, with a real engine and restic. */
+@Tag("slow")
+@Tag("services")
+class BackupsOnHostsTest {
+
+    /** Each task notes what it found at its start. The engine mounts a volume differently with {@code no_copy}. */
+    private static final String TOPOLOGY = """
+            skep { name = "backups" }
+            archive "tool" {
+              file  = "images/tool.tar"
+              build = ["sh", "../images/make-image.sh", "images/tool.tar", "tool:1", "busybox-static"]
+            }
+            variable "password" { sensitive = true }
+            variable "schedule" { default = "0 0 29 2 *" }
+            host "a" {
+              driver "lab" { system = "debian:trixie"  engine_suite = "sid"  with_engine = true }
+              engine { preload = [archive.tool.file] }
+              swarm { role = "manager" }
+            }
+            volume "db" {
+              host = host.a
+              backup {
+                repository = "/var/backups/db"
+                password   = var.password
+                schedule   = var.schedule
+                keep       = { last = 2 }
+                command    = ["sh", "-c", "echo dumped > /data/dump"]
+                service    = "db-true"
+                stop       = true
+              }
+            }
+            service "db" {
+              for_each = toset(["true", "false"])
+              image    = "tool:1"
+              command  = ["sh", "-c", "echo found $(cat /data/rows) >> /srv/starts; trap exit TERM; sleep 9999 & wait"]
+              mount {
+                source = volume.db.name
+                target = "/data"
+                volume { no_copy = each.key == "true" }
+              }
+              mount {
+                type   = "bind"
+                source = "/srv"
+                target = "/srv"
+              }
+            }
+            """;
+
+    private static final String PASSWORD = "-var=password=correct horse";
+    private static final String DATA = "/var/lib/docker/volumes/db/_data";
+
+    @Test
+    void a_volume_is_backed_up_and_restored_and_no_task_starts_without_its_data(@TempDir Path root) throws Exception {
+        Example example = Example.fromText(TOPOLOGY, "backups", root);
+        Skep skep = example.skep();
+        Lab lab = example.lab();
+        try {
+            skep.succeed("apply", "-auto-approve", PASSWORD);
+            assertThat(shell(lab, "stat -c %a /var/lib/skep/timers/volume-db.backup/environment"))
+                    .containsExactly("600");
+            shell(lab, "echo one > " + DATA + "/rows; rm /srv/starts");
+            skep.succeed("volume", "backup", "db", PASSWORD);
+            awaitServices(lab);
+            assertThat(skep.run("status", PASSWORD).text()).containsPattern("db +a +active .* ago\n");
+
+            survivesPowerLoss(skep, lab);
+
+            shell(lab, "echo two > " + DATA + "/rows");
+            skep.succeed("volume", "restore", "db", "-to=drill", "-auto-approve", PASSWORD);
+            assertThat(shell(lab, "cd /var/lib/docker/volumes; cat drill/_data/rows drill/_data/dump db/_data/rows"))
+                    .containsExactly("one", "dumped", "two");
+            assertThat(skep.run("volume", "restore", "db", PASSWORD).text())
+                    .contains("service.db[\"false\"]", "will pause", "-auto-approve");
+            skep.succeed("volume", "restore", "volume.db", "-auto-approve", PASSWORD);
+            assertThat(shell(lab, "cat " + DATA + "/rows /var/lib/docker/volumes/db.old-*/_data/rows"))
+                    .containsExactly("one", "two");
+            assertThat(skep.run("volume", "list", PASSWORD).text()).contains("db.old-");
+            assertThat(shell(lab, "sort -u /srv/starts")).containsExactly("found one");
+
+            skep.succeed("volume", "backup", "db", PASSWORD);
+            List<String> snapshots = skep.run("volume", "snapshots", "db", PASSWORD)
+                    .text()
+                    .lines()
+                    .filter(line -> line.matches("[0-9a-f]{8} .*"))
+                    .toList();
+            assertThat(snapshots).hasSize(2);
+            awaitServices(lab);
+            assertThat(skep.run("apply", "-auto-approve", "-var=password=mistaken")
+                            .text())
+                    .contains("wrong password");
+            skep.succeed("apply", "-auto-approve", PASSWORD);
+            skep.succeed("plan", "-detailed-exitcode", PASSWORD);
+
+            shell(lab, "rm " + DATA + "/../skep-copy " + DATA + "/rows");
+            assertThat(skep.run("status", PASSWORD).text()).contains("Volume db is lost");
+            assertThat(skep.run("volume", "backup", "db", PASSWORD).text()).contains("no complete copy");
+            skep.succeed(
+                    "volume",
+                    "restore",
+                    "db",
+                    "-snapshot=" + snapshots.getFirst().split(" ", 2)[0],
+                    "-auto-approve",
+                    PASSWORD);
+            assertThat(shell(lab, "cat " + DATA + "/rows")).containsExactly("one");
+
+            skep.succeed("state", "rm", "backup.db");
+            assertThat(skep.run("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD)
+                            .text())
+                    .contains("already has snapshots", "skep volume restore db");
+            Lab.await(
+                    "the timer has cleared the failure",
+                    Duration.ofMinutes(3),
+                    () -> !shell(lab, "ls /var/lib/skep/timers/volume-db.backup")
+                            .contains("failure"));
+        } finally {
+            lab.removeAll();
+        }
+    }
+
+    /** Kills a backup while the data is aside, and restarts the engine as a reboot would. */
+    private static void survivesPowerLoss(Skep skep, Lab lab) throws Exception {
+        shell(lab, """
+                printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { touch /srv/held; sleep 999; }' > /usr/local/bin/restic
+                chmod +x /usr/local/bin/restic
+                systemd-run --quiet --unit held sh /etc/skep/timers/volume-db.backup now""");
+        Lab.await("the backup holds the data", () -> shell(lab, "ls /srv").contains("held"));
+        shell(lab, "systemctl restart docker");
+        for (String service : List.of("db-true", "db-false")) {
+            Lab.await(
+                    service + " has tried to start",
+                    () -> String.join("", shell(lab, "docker service ps --no-trunc " + service + " 2>&1 || :"))
+                            .contains("_data"));
+        }
+        assertThat(shell(lab, "docker ps -q")).isEmpty();
+        assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
+
+        shell(lab, "systemctl kill --signal KILL held; rm /usr/local/bin/restic");
+
+        awaitServices(lab);
+        assertThat(skep.run("status", PASSWORD).text()).contains("failed: it was interrupted");
+    }
+
+    private static void awaitServices(Lab lab) throws Exception {
+        Lab.await(
+                "both services run",
+                Duration.ofMinutes(3),
+                () -> shell(lab, "docker ps -q").size() == 2);
+    }
+
+    private static List<String> shell(Lab lab, String script) throws InterruptedException {
+        return lab.exec("a", "sh", "-ec", script);
+    }
+}

@@ -1,0 +1,194 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the backup timers of declared volumes, {@code skep volume} and the volumes' health. */
+class BackupsTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            variable "password" { sensitive = true }
+            host "a" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            host "b" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "worker" }
+            }
+            volume "db" {
+              host = host.b
+              backup {
+                repository  = "s3:https://s3.invalid/db"
+                password    = var.password
+                environment = { AWS_SECRET_ACCESS_KEY = "key-${var.password}", AWS_ACCESS_KEY_ID = "id" }
+              }
+            }
+            volume "files" { host = host.b }
+            """;
+    private static final String STATE = "/var/lib/skep/timers/volume-db.backup/";
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private SimulatedWorld fleet;
+    private String password = "hunter-first";
+
+    @BeforeEach
+    void apply() throws IOException {
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        apply(TOPOLOGY);
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void changed_credentials_are_an_update_or_drift_and_are_never_shown() throws IOException {
+        password = "hunter-second";
+        assertThat(run(0, "status")).doesNotContain("backup.db");
+        assertThat(apply(TOPOLOGY)).contains("backup.db will be updated", "password = (sensitive value) ->");
+        String file = fleet.file("b", STATE + "environment").orElseThrow();
+        assertThat(file).contains("RESTIC_PASSWORD='hunter-second'");
+        assertThat(fleet.file("b", "/etc/skep/timers/volume-db.backup").orElseThrow())
+                .doesNotContain("hunter");
+
+        for (String edited : new String[] {
+            file.replace("second", "third"), file + "export TOKEN='hunter-fourth'\n", file + "unset HOME\n", ""
+        }) {
+            fleet.write("b", STATE + "environment", edited);
+            assertThat(run(0, "status")).contains("backup.db was changed outside of skep");
+            run(2, "plan -detailed-exitcode -out=next.plan");
+            run(0, "show -json next.plan");
+            run(0, "apply next.plan");
+            assertThat(fleet.file("b", STATE + "environment")).contains(file);
+        }
+        run(0, "state pull");
+        password = "hunter-fifth";
+        run(0, "destroy -auto-approve");
+    }
+
+    @Test
+    void the_timer_follows_its_volume_and_leaves_no_credentials_behind() throws IOException {
+        String moved = TOPOLOGY.replace("host = host.b\n", "host = host.a\n");
+        apply(moved);
+        assertThat(fleet.file("b", STATE + "environment")).isEmpty();
+        assertThat(fleet.file("a", STATE + "environment")).isPresent();
+        assertThat(run(0, "volume list"))
+                .containsPattern(
+                        "db a active 0 B none yet files b active 0 B no backups OLD COPY HOST SIZE db.old-\\S+ b");
+        assertThat(run(0, "volume list -json")).contains("\"name\":\"db.old-", "\"backup\":null");
+
+        apply(moved.replaceAll("(?s)backup \\{.*?\n  }", ""));
+        assertThat(fleet.file("a", STATE + "environment")).isEmpty();
+    }
+
+    @Test
+    void a_late_or_failed_backup_is_a_problem_until_one_succeeds_and_makes_no_plan_stale() {
+        run(0, "plan -out=next.plan");
+        long twoDaysAgo = clock.now().minus(Duration.ofHours(50)).getEpochSecond();
+        fleet.write("b", STATE + "good", Long.toString(twoDaysAgo));
+        run(0, "apply next.plan");
+        assertThat(run(0, "status"))
+                .contains("db b active 2 days ago (late)", "The backup of volume db is late", "volume backup db");
+        assertThat(run(0, "status -prometheus"))
+                .contains("volume=\"db\"} " + twoDaysAgo)
+                .containsPattern("skep_backup_late\\{[^}]*} 1")
+                .containsPattern("skep_backup_failed\\{[^}]*} 0");
+
+        for (int round = 0; round < 2; round++) {
+            fleet.write("b", STATE + "failure", "restic backup: no space");
+            assertThat(run(0, "status")).contains("The last backup of volume db failed: restic backup: no space");
+            assertThat(run(0, "status -json")).contains("\"last_error\":\"restic backup: no space\"");
+            run(0, "volume backup volume.db");
+            assertThat(run(0, "status")).doesNotContain("of volume db");
+        }
+    }
+
+    @Test
+    void a_lost_volume_is_a_problem_and_its_snapshots_can_still_be_listed() {
+        fleet.cut("b", Duration.ofDays(1));
+        assertThat(run(0, "status")).contains("Volume db is unreachable");
+        assertThat(run(0, "volume snapshots db")).contains("no snapshots");
+        assertThat(run(0, "volume list"))
+                .contains("db b unreachable unknown unknown", "The copies on b could not be read");
+        assertThat(run(1, "volume restore db")).contains("cannot be reached");
+
+        fleet.repair();
+        fleet.vanish("b");
+        assertThat(run(0, "status")).contains("Volume db is lost").doesNotContain("volume.db was changed");
+        assertThat(run(0, "volume snapshots db -json")).contains("\"snapshots\":[");
+        assertThat(run(1, "volume restore db")).contains("b is not in the swarm", "apply -exclude=volume.db");
+        run(0, "apply -exclude=volume.db -exclude=volume.files -auto-approve");
+        assertThat(run(1, "volume restore db")).contains("Volume db has no snapshot.");
+    }
+
+    @Test
+    void mistaken_arguments_are_explained() {
+        Map.of(
+                        "backup nope", "no declared volume named nope",
+                        "snapshots files", "Volume files has no backups",
+                        "restore db -snapshot=1a2b3c4d", "has no snapshot 1a2b3c4d",
+                        "restore db -host=a", "-host needs -to",
+                        "restore db -to=../x", "Invalid value -to=../x",
+                        "restore db -to=files", "files is a declared volume",
+                        "restore db -to=drill -host=nope", "Host nope is not in the state")
+                .forEach((arguments, error) ->
+                        assertThat(run(1, "volume " + arguments)).contains(error));
+    }
+
+    @Test
+    void the_timer_does_not_wait_for_a_host_that_is_given_up() throws IOException {
+        fleet.cut("b", Duration.ofDays(1));
+        Files.writeString(
+                directory.resolve("main.hcl"),
+                TOPOLOGY.replaceFirst("(?s)host \"b\".*?\n}", "").replace("host.b", "host.a"));
+
+        run(0, "apply -replace=volume.db -replace=volume.files -auto-approve");
+
+        assertThat(fleet.file("a", STATE + "environment")).isPresent();
+        run(0, "plan -detailed-exitcode");
+    }
+
+    @Test
+    void a_rehearsal_leaves_the_backups_out() throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + "network \"back\" {}\n");
+
+        assertThat(run(0, "rehearse")).contains("Volumes are not backed up");
+    }
+
+    private String apply(String topology) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), topology);
+        String output = run(0, "apply -auto-approve");
+        run(0, "plan -detailed-exitcode");
+        return output;
+    }
+
+    private String run(int exit, String command) {
+        RunResult result = new SimulatedSkep(directory, fleet, clock)
+                .with(Map.of("SKEP_VAR_password", password))
+                .run(command.split(" ", -1));
+        String output = (result.out() + result.err()).replaceAll("\\s+", " ");
+        assertThat(result.exit()).as(output).isEqualTo(exit);
+        assertThat(output).doesNotContain("hunter");
+        return output;
+    }
+}
