@@ -118,7 +118,7 @@ public record TopologyShape(
     }
 
     /** Returns the names of the volumes that a service mounts, or the path of its bind mount. */
-    List<String> mounts(String service) {
+    public List<String> mounts(String service) {
         return list("volume-" + service);
     }
 
@@ -252,12 +252,13 @@ public record TopologyShape(
             if (settings.containsKey("page")) {
                 text.append("config \"page\" { value = \"%s\" }\n".formatted(settings.get("page")));
             }
-            text.append(render("""
-                variable "password" { sensitive = true }
-                secret "token" { value = "${var.password}%s" }
-                """, "token"));
+            if (settings.containsKey("token") || settings.containsKey("backup")) {
+                text.append("variable \"password\" { sensitive = true }\n");
+            }
+            text.append(render("secret \"token\" { value = \"${var.password}%s\" }\n", "token"));
             text.append(render(SettingScenarios.SCHEDULED, "schedule"));
-            volumes().forEach((name, host) -> text.append("volume \"%s\" { host = host.%s }\n".formatted(name, host)));
+            String backup = render("backup { repository = \"s3:https://backups.example/%s\"  password = var.password }\n", "backup");
+            volumes().forEach((name, host) -> text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));
             services.forEach((name, size) -> text.append(renderService(name, size, platform)));
         }
         return text.toString();

@@ -139,7 +139,7 @@ public final class VolumeMonitor {
         String content = read(host, name).orElse("");
         boolean earlierCopy =
                 volume.lost && volume.warned && !content.isEmpty() && volume.acknowledged.startsWith(content);
-        if (!content.startsWith(volume.acknowledged) && !earlierCopy) {
+        if (!content.startsWith(volume.acknowledged) && !earlierCopy && !volume.givenUp) {
             violated("a task on " + host + " runs on " + (content.isEmpty() ? "an empty" : "a partial") + " copy of "
                     + name + " after " + moment);
         }
@@ -164,7 +164,7 @@ public final class VolumeMonitor {
     }
 
     /** Returns the volume and the host of each mount of a running task. */
-    private List<Map.Entry<String, String>> runningMounts() {
+    public List<Map.Entry<String, String>> runningMounts() {
         List<Map.Entry<String, String>> mounts = new ArrayList<>();
         for (FakeSwarm swarm : world.swarms()) {
             swarm.reconcile();

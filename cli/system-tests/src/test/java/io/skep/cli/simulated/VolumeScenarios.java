@@ -28,8 +28,12 @@ final class VolumeScenarios {
     private final SplittableRandom random;
     private final List<Operation> operations = new ArrayList<>();
 
+    /** Whether db also has a constraint of its own, so that it stays down while a stand-in has its data. */
+    private final boolean pinned;
+
     private VolumeScenarios(long seed) {
         this.random = new SplittableRandom(seed);
+        this.pinned = random.nextInt(3) == 0;
     }
 
     /** Returns the scenario for a seed. The same seed always yields the same scenario. */
@@ -48,7 +52,7 @@ final class VolumeScenarios {
                 String verb = pick(List.of("vanish", "vanish", "reboot", "cut", "disk"));
                 operations.add(new Operation(verb, random.nextBoolean() ? holder(earlier) : holder(shape), 0, ""));
             }
-            apply(remaining > 1 && random.nextInt(4) == 0 ? partial(shape) : shape, pick(FAULTS));
+            apply(remaining > 1 && random.nextInt(3) == 0 ? withOption(shape) : shape, pick(FAULTS));
             if (random.nextBoolean()) {
                 operations.add(new Operation("repair", "", 0, ""));
             }
@@ -60,11 +64,12 @@ final class VolumeScenarios {
     private TopologyShape start() {
         TopologyShape shape = TopologyShape.parse((random.nextInt(3) == 0 ? "bravo=manager charlie=manager" : "")
                 + " alpha=manager delta=worker echo=worker +db=1 +web=1 :version=27.5"
-                + " :image-manager=debian-12 :image-worker=debian-12");
+                + " :image-manager=debian-12 :image-worker=debian-12 :image-engine=debian-12");
+        shape = shape.with("backup", pick(List.of("", "", "1")));
         String host = host(shape);
         if (random.nextInt(3) > 0) {
             shape = mounting(mounting(shape, "web", pick(MOUNTS), host(shape)), "db", pick(MOUNTS), host);
-            operations.add(Operation.apply(shape));
+            operations.add(Operation.apply(constrained(shape)));
             return shape;
         }
         operations.add(Operation.apply(shape.with("volume-db", "data").with("where-db", "node.hostname==" + host)));
@@ -72,7 +77,7 @@ final class VolumeScenarios {
         shape = random.nextBoolean() && isReplaceable(shape, host) ? replacing(shape, host) : shape;
         // Nothing keeps the task with its data until the declaration is complete, so no host fails before that.
         apply(shape, "fail=0.05");
-        operations.add(Operation.apply(shape));
+        operations.add(Operation.apply(constrained(shape)));
         return shape;
     }
 
@@ -85,16 +90,22 @@ final class VolumeScenarios {
         };
         operations.add(new Operation(
                 "apply",
-                Operation.apply(shape.with("aim", aimed ? "Volume" : "")).argument(),
+                Operation.apply(constrained(shape).with("aim", aimed ? "Volume" : "")).argument(),
                 kill,
                 random.nextInt(kill == 0 ? 2 : 4) == 0 ? faults + ",seed=" + random.nextInt(1_000_000) : ""));
+    }
+
+    private TopologyShape constrained(TopologyShape shape) {
+        return pinned && !shape.mounts("db").isEmpty()
+                ? shape.with("where-db", "node.hostname==" + shape.volumes().get(shape.mounts("db").getFirst()))
+                : shape;
     }
 
     private TopologyShape edited(TopologyShape shape) {
         String volume = pick(VOLUMES);
         String service = pick(SERVICES);
         String holder = holder(shape);
-        TopologyShape next = switch (random.nextInt(16)) {
+        TopologyShape next = switch (random.nextInt(17)) {
             case 0, 1, 2, 3 -> shape.volumes().containsKey(volume) ? moving(shape, volume, host(shape)) : shape;
             case 4, 5, 6 -> isReplaceable(shape, holder) ? replacing(shape, holder) : shape;
             case 7 -> withoutHost(shape, holder);
@@ -104,19 +115,28 @@ final class VolumeScenarios {
             case 12 -> withoutVolume(shape, volume);
             case 13 -> mounting(shape, service, pick(MOUNTS), host(shape));
             case 14 -> shape.with(pick(List.of("mtu", "engine_mtu")), pick(List.of("1300", "1400")));
+            case 15 -> shape.with("backup", pick(List.of("", "1", "2")));
             default ->
                 random.nextBoolean() ? shape.with("data_path-worker", "eth0") : shape.with("order", "start-first");
         };
         return next.equals(shape) ? edited(shape) : next;
     }
 
-    private TopologyShape partial(TopologyShape shape) {
-        String host = holder(shape);
-        String address = pick(List.of("host." + host, "node." + host, "service." + pick(SERVICES)));
-        if (!shape.volumes().isEmpty() && random.nextBoolean()) {
-            address = "volume." + pick(List.copyOf(shape.volumes().keySet()));
-        }
-        return shape.with(random.nextBoolean() ? "target" : "exclude", address);
+    /** Limits the plan, or forces a replacement. Any host may have the data after an interrupted move. */
+    private TopologyShape withOption(TopologyShape shape) {
+        String host = random.nextBoolean() ? holder(shape) : host(shape);
+        String volume = shape.volumes().isEmpty()
+                ? "service.db"
+                : "volume." + pick(List.copyOf(shape.volumes().keySet()));
+        String address = pick(List.of("host." + host, "node." + host, "service." + pick(SERVICES), volume));
+        boolean worker = "worker".equals(shape.hosts().get(host));
+        return switch (random.nextInt(6)) {
+            case 0 -> shape.with("replace", volume);
+            case 1 -> shape.with("replace", worker ? "node." + host : "service.db");
+            case 2 -> shape.with("target", worker ? "host." + host : volume).with("destroy", "true");
+            case 3 -> shape.with("exclude", address);
+            default -> shape.with("target", address);
+        };
     }
 
     /** Gives a volume a host, and with it every volume that shares a service with it. */
@@ -150,11 +170,14 @@ final class VolumeScenarios {
         return next;
     }
 
-    /** Puts another worker in the place of one, and its volumes on any host. */
+    /** Takes a worker out of the swarm, often with its host. Another takes its place, and its volumes go to any node. */
     private TopologyShape withoutHost(TopologyShape shape, String host) {
         TreeMap<String, String> hosts = new TreeMap<>(shape.hosts());
         if (!hosts.remove(host, "worker")) {
             return shape;
+        }
+        if (random.nextInt(3) == 0) {
+            hosts.put(host, "engine");
         }
         hosts.put(pick(List.of("delta", "echo", "foxtrot")), "worker");
         TopologyShape next = new TopologyShape(hosts, shape.services(), shape.settings()).with("canary", "");
@@ -191,7 +214,7 @@ final class VolumeScenarios {
     }
 
     private String host(TopologyShape shape) {
-        return pick(List.copyOf(shape.hosts().keySet()));
+        return pick(shape.hosts().keySet().stream().filter(host -> !"engine".equals(shape.hosts().get(host))).toList());
     }
 
     private String pick(List<String> choices) {

@@ -1,5 +1,8 @@
 package io.skep.cli.simulated.invariants;
 
+import java.util.Map;
+import java.util.List;
+import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulation.SimulationHarness;
 import java.util.Optional;
 
@@ -12,6 +15,27 @@ public final class VolumesComplete implements Invariant {
     @Override
     public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
         harness.volumes().check(result.operation().verb());
-        return harness.volumes().violation();
+        return harness.volumes().violation().or(() -> result.shape()
+                .filter(_ -> result.isComplete() && result.mustConverge())
+                .flatMap(shape -> findMisplaced(harness, shape)));
+    }
+
+    /** In the end, a volume's services run on its host, and only that host backs it up. */
+    private static Optional<String> findMisplaced(SimulationHarness harness, TopologyShape shape) {
+        for (Map.Entry<String, String> volume : shape.volumes().entrySet()) {
+            boolean used = shape.services().entrySet().stream()
+                    .anyMatch(service -> !service.getValue().equals("0")
+                            && shape.mounts(service.getKey()).contains(volume.getKey()));
+            if (used && !harness.volumes().runningMounts().contains(volume)) {
+                return Optional.of("no task uses " + volume.getKey() + " on " + volume.getValue());
+            }
+            List<String> backingUp = harness.world().names().stream()
+                    .filter(host -> harness.world().file(host, "/etc/skep/timers/volume-" + volume.getKey() + ".backup").isPresent())
+                    .toList();
+            if (!backingUp.equals(shape.setting("backup").isEmpty() ? List.of() : List.of(volume.getValue()))) {
+                return Optional.of(backingUp + " back up " + volume.getKey() + ", which is on " + volume.getValue());
+            }
+        }
+        return Optional.empty();
     }
 }
