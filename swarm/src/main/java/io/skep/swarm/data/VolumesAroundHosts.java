@@ -9,6 +9,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,23 +25,28 @@ public final class VolumesAroundHosts implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = orderMoves(graph, context);
-        context.addresses(Kinds.VOLUME).forEach(volume -> unmountFirst(graph, context, volume));
+        context.addresses(Kinds.VOLUME).forEach(volume -> orderRemoval(graph, context, volume));
         return errors;
     }
 
-    /** If an update waits for the successor of the volume's host, the removal comes first, and stops the service until then. */
-    private static void unmountFirst(StepGraph graph, PlanContext context, Address volume) {
-        if (context.change(volume) instanceof Change.Delete
-                && graph.steps(volume).getFirst().step() instanceof RemoveLocalVolume removal) {
-            for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-                if (!graph.steps(service).isEmpty()
-                        && LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
-                                .contains(removal.name())) {
-                    order(
-                            graph,
-                            graph.steps(service).getLast(),
-                            graph.steps(volume).getFirst());
-                }
+    /**
+     * A service lets go of a volume before that is removed, and uses a replaced one only afterwards. If its update waits for the
+     * successor of the volume's host, the removal comes first, and stops the service until then.
+     */
+    private static void orderRemoval(StepGraph graph, PlanContext context, Address volume) {
+        List<Node> steps = graph.steps(volume);
+        if (steps.isEmpty() || !(steps.getFirst().step() instanceof RemoveLocalVolume removal)) {
+            return;
+        }
+        for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
+            List<Node> own = graph.steps(service);
+            if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
+                    .contains(removal.name())) {
+                graph.orderAllAfter(own, steps.getLast());
+            } else if (!own.isEmpty()
+                    && LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
+                            .contains(removal.name())) {
+                order(graph, own.getLast(), steps.getFirst());
             }
         }
     }

@@ -271,8 +271,12 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     /** A declared volume may have to go with its host before the service can be updated, so an ordering rule decides. */
     @Override
     public boolean waitsFor(Change dependency) {
-        return !(dependency instanceof Change.Delete delete
-                && delete.address().is(Kinds.VOLUME)
-                && LocalVolumeSpec.ifLocal(delete.before()).isPresent());
+        Entries before = switch (dependency) {
+            case Change.Delete delete -> delete.before();
+            case Change.Replace replace -> replace.before();
+            default -> Entries.NONE;
+        };
+        return !dependency.address().is(Kinds.VOLUME)
+                || LocalVolumeSpec.ifLocal(before).isEmpty();
     }
 }

@@ -176,6 +176,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         host(machine(name)).computer().writeFile(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Deletes a directory on a host, to simulate a change made outside of skep. */
+    public void deleteDirectory(String name, String path) {
+        SimulatedComputer computer = host(machine(name)).computer();
+        computer.pathsStartingWith(path + "/").forEach(computer::deleteFile);
+    }
+
     /** Destroys a host, to simulate a change made outside of skep. */
     public void vanish(String name) {
         machines.removeWithoutFaults(machine(name).tag());

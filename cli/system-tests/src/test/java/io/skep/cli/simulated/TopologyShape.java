@@ -257,8 +257,11 @@ public record TopologyShape(
             }
             text.append(render("secret \"token\" { value = \"${var.password}%s\" }\n", "token"));
             text.append(render(SettingScenarios.SCHEDULED, "schedule"));
-            String backup = render("backup { repository = \"s3:https://backups.example/%s\"  password = var.password }\n", "backup");
-            volumes().forEach((name, host) -> text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));
+            String backup = render(
+                    "backup { repository = \"s3:https://backups.example/%s\"  password = var.password }\n", "backup");
+            volumes()
+                    .forEach((name, host) ->
+                            text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));
             services.forEach((name, size) -> text.append(renderService(name, size, platform)));
         }
         return text.toString();

@@ -25,6 +25,7 @@ public final class VolumeMonitor {
     /** The summary of the error that refuses a plan until the user consents to an empty volume. */
     public static final String LOST = "Volume is lost";
 
+    private static final String ELSEWHERE = "Volume has data on another host";
     private static final String OUTDATED = "Volume returns to an earlier copy";
 
     private final SimulatedWorld world;
@@ -93,6 +94,11 @@ public final class VolumeMonitor {
                 forget(volume);
             }
             volume.warned |= plan.isPresent() && reports(diagnostics, OUTDATED, address);
+            if (volume.givenUp && reports(diagnostics, ELSEWHERE, address)) {
+                // As the plan advises, the user removes what an interrupted removal has left.
+                volume.hosts.forEach(host -> world.deleteDirectory(host, "/var/lib/docker/volumes/" + name));
+                forget(volume);
+            }
             if (reports(diagnostics, LOST, address) && !volume.struck) {
                 violated("the plan says that " + name + " is lost, but no host has vanished with it");
             }

@@ -90,14 +90,18 @@ final class VolumeScenarios {
         };
         operations.add(new Operation(
                 "apply",
-                Operation.apply(constrained(shape).with("aim", aimed ? "Volume" : "")).argument(),
+                Operation.apply(constrained(shape).with("aim", aimed ? "Volume" : ""))
+                        .argument(),
                 kill,
                 random.nextInt(kill == 0 ? 2 : 4) == 0 ? faults + ",seed=" + random.nextInt(1_000_000) : ""));
     }
 
     private TopologyShape constrained(TopologyShape shape) {
         return pinned && !shape.mounts("db").isEmpty()
-                ? shape.with("where-db", "node.hostname==" + shape.volumes().get(shape.mounts("db").getFirst()))
+                ? shape.with(
+                        "where-db",
+                        "node.hostname=="
+                                + shape.volumes().get(shape.mounts("db").getFirst()))
                 : shape;
     }
 
@@ -214,7 +218,9 @@ final class VolumeScenarios {
     }
 
     private String host(TopologyShape shape) {
-        return pick(shape.hosts().keySet().stream().filter(host -> !"engine".equals(shape.hosts().get(host))).toList());
+        return pick(shape.hosts().keySet().stream()
+                .filter(host -> !"engine".equals(shape.hosts().get(host)))
+                .toList());
     }
 
     private String pick(List<String> choices) {

@@ -1,9 +1,9 @@
 package io.skep.cli.simulated.invariants;
 
-import java.util.Map;
-import java.util.List;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulation.SimulationHarness;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,9 +15,11 @@ public final class VolumesComplete implements Invariant {
     @Override
     public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
         harness.volumes().check(result.operation().verb());
-        return harness.volumes().violation().or(() -> result.shape()
-                .filter(_ -> result.isComplete() && result.mustConverge())
-                .flatMap(shape -> findMisplaced(harness, shape)));
+        return harness.volumes()
+                .violation()
+                .or(() -> result.shape()
+                        .filter(_ -> result.isComplete() && result.mustConverge())
+                        .flatMap(shape -> findMisplaced(harness, shape)));
     }
 
     /** In the end, a volume's services run on its host, and only that host backs it up. */
@@ -30,9 +32,13 @@ public final class VolumesComplete implements Invariant {
                 return Optional.of("no task uses " + volume.getKey() + " on " + volume.getValue());
             }
             List<String> backingUp = harness.world().names().stream()
-                    .filter(host -> harness.world().file(host, "/etc/skep/timers/volume-" + volume.getKey() + ".backup").isPresent())
+                    .filter(host -> harness.world()
+                            .file(host, "/etc/skep/timers/volume-" + volume.getKey() + ".backup")
+                            .isPresent())
                     .toList();
-            if (!backingUp.equals(shape.setting("backup").isEmpty() ? List.of() : List.of(volume.getValue()))) {
+            List<String> expected = shape.setting("backup").isEmpty() ? List.of() : List.of(volume.getValue());
+            // A plan forgets what is on a host that it destroys, so a timer stays if an interruption saves that host.
+            if (!backingUp.containsAll(expected) || (harness.isFaultFree() && !expected.containsAll(backingUp))) {
                 return Optional.of(backingUp + " back up " + volume.getKey() + ", which is on " + volume.getValue());
             }
         }
