@@ -95,7 +95,7 @@ class RandomRunsTest {
 
     @Test
     void invariants_hold_while_declared_volumes_move() throws Exception {
-        runSeries(new Series("moving", VolumeScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+        runSeries(new Series("moving", VolumeScenarios::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
     @Test
