@@ -1,17 +1,23 @@
 package io.skep.cli.ui.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.Cron;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.timer.BackupRecord;
 import io.skep.swarm.status.ServiceDetails;
 import io.skep.swarm.status.SwarmOverview;
 import io.skep.swarm.status.SwarmStatus;
 import io.skep.swarm.status.VolumeListing;
 import io.skep.swarm.status.VolumeListing.ListedVolume;
 import io.skep.swarm.task.TaskInfo;
+import io.skep.swarm.volume.LocalVolumeSpec.Status;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +61,31 @@ class VolumeRowTest {
                         "disk cluster [host.b] [db] in use",
                         "slot-1 local [host.b] [db] in use",
                         "spare external [host.b] [] no service");
+    }
+
+    @Test
+    void a_declared_volume_has_its_backups_and_is_shown_even_if_it_is_lost() {
+        Optional<Cron> daily = Optional.of(Cron.parse("@daily", "UTC"));
+        Optional<Instant> good = Optional.of(Instant.EPOCH);
+        BackupRecord failed = new BackupRecord(good, good, Optional.empty(), Optional.of("no space"));
+        List<VolumeHealth> declared = List.of(
+                new VolumeHealth(
+                        Address.parse("volume.db"), "db", A.get(), Status.ACTIVE, daily, Optional.of(failed), good),
+                new VolumeHealth(
+                        Address.parse("volume.gone"),
+                        "gone",
+                        B.get(),
+                        Status.LOST,
+                        daily,
+                        Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(VolumeRow.list(List.of(new ListedVolume("db", "local", A, "", false)), Optional.empty(), declared))
+                .extracting(
+                        VolumeRow::kind, VolumeRow::status, row -> row.backup().orElseThrow())
+                .containsExactly(
+                        tuple("declared", "no service", new VolumeRow.BackupCell(good, "failed", Tone.WARNING)),
+                        tuple("declared", "lost", new VolumeRow.BackupCell(Optional.empty(), "unknown", Tone.WARNING)));
     }
 
     @Test

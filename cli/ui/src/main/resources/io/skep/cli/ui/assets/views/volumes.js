@@ -9,7 +9,7 @@ import { badge, card, empty, heading, hostLink, route, time } from "../widgets.j
 
 const BACKUP_COLUMN = {
   title: "Last good backup",
-  value: (/** @type {Volume} */ { backup }) => backup?.lastGood ?? "",
+  value: (/** @type {Volume} */ { backup }) => backup?.lastGood ?? backup?.text ?? "",
   cell: (/** @type {Volume} */ { backup }) => element("span.chips", {}, backup?.lastGood && time(backup.lastGood), backup?.text && badge(backup.tone, backup.text)),
 };
 
@@ -32,7 +32,7 @@ function volumeTable(page, volumes) {
       value: ({ services }) => services.join(),
       cell: ({ services }) => element("span.chips", {}, services.map((name) => element("a", { href: route("services", name), "data-item": "" }, name))),
     },
-    ...(volumes.some(({ backup }) => backup) ? [BACKUP_COLUMN] : []),
+    BACKUP_COLUMN,
     { title: "Kind", wide: true, value: ({ kind }) => kind },
     { title: "Driver", wide: true, value: ({ driver }) => driver },
   ]);
