@@ -11,7 +11,7 @@ action=$1 root=$2/volumes name=$3
 shift 3
 export LC_ALL=C DOCKER_HOST=unix:///var/run/docker.sock HOME="${HOME:-/root}"
 unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION
-volume=$root/$name incoming=$root/$name.incoming run=/run/skep-volumes/$name
+volume=$root/$name incoming=$root/$name.incoming run=/run/skep-volumes/$name compress=
 
 say() { printf '=%s %s\n' "$1" "${2-}"; }
 say_each() { for each in $2; do say "$1" "$each"; done; }
@@ -103,7 +103,7 @@ serve() {
 # Each host labels the files for SELinux itself. Any filter for attributes replaces the built-in one for system.*.
 copy() {
     rsync --archive --hard-links --acls --xattrs --sparse --inplace --numeric-ids --modify-window=-1 \
-        --filter='-x security.selinux' --filter='-x system.*' --rsh="sh $run/connect" "$@" ./ target::volume/ > "$run/log" 2>&1 &
+        --filter='-x security.selinux' --filter='-x system.*' --rsh="sh $run/connect" $compress "$@" ./ target::volume/ > "$run/log" 2>&1 &
     sender=$!
     while sleep 5 > /dev/null 2>&1 && [ -r /proc/$sender/io ]; do sed -n 's/^rchar:/=read/p' /proc/$sender/io; done 3<&- 4>&- 9>&- &
     ticker=$!
@@ -201,6 +201,7 @@ relay) # PASS. Standard input and output lead through skep to `serve`.
     rm -f "$run/status"
     # Like ssh, this ends when the other side does.
     echo 'exec 5<&0 9>&-; cat <&5 >&4 2> /dev/null & exec cat <&3' > "$run/connect"
+    compress=--compress
     send "$1" ;;
 report) report ;;
 serve) exec sh "$run/serve" ;;

@@ -251,7 +251,7 @@ class DeclaredVolumesTest {
             volume "ab" {}                                          | needs "host" for a local volume
             volume "ab" { host = host.m["alpha"]  driver = "csi" }  | "driver" is only for a cluster volume
             volume "ab" { driver = "csi"  name = "other" }          | "name" is only for a local volume
-            volume "a"  { host = host.m["alpha"] }                  | at least two characters
+            volume "a"  { host = host.m["alpha"] }                  | two or more letters
             volume "ab" { host = host.m["alpha"]  name = "db" }     | has the same name as
             volume "ab" { host = "typo" }                           | has no swarm block or does not exist
             volume "ab" { host = host.m["alpha"]  backup { repository = "/r"  password = "p" } } | password would be stored in clear
