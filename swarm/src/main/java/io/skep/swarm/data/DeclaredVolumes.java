@@ -12,7 +12,9 @@ import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
@@ -85,6 +87,7 @@ public final class DeclaredVolumes {
             Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
             if (backup != null) {
                 backedUp.add(spec.hostAddress().toString());
+                warnIfOnHost(backup);
                 resources.put(backup.address(), dependingOn(backup, backup.spec(), List.of(RESTIC)));
             }
         }
@@ -93,6 +96,7 @@ public final class DeclaredVolumes {
                 .values())) {
             constrain(service);
         }
+        volumes.forEach(this::checkBackupService);
         // Any node may have to stand in for a volume's host, and a manager lists the snapshots when that host is lost.
         String location = volumes.getFirst().location();
         install(RSYNC, "rsync", List.of("role=manager", "role=worker"), location);
@@ -105,6 +109,40 @@ public final class DeclaredVolumes {
                     location);
         }
         return resources;
+    }
+
+    private void warnIfOnHost(Resource backup) {
+        if (backup.spec().get("repository") instanceof Value.Text(String path)
+                && path.startsWith("/")
+                && resources.subMap(Address.lowerBound(Kinds.MOUNT), Address.upperBound(Kinds.MOUNT)).values().stream()
+                        .noneMatch(mount -> (path + "/")
+                                .startsWith(Values.textOf(mount.spec(), "path").orElse("") + "/"))) {
+            diagnostics.add(Diagnostic.warning(
+                            "Backups stay on the volume's host",
+                            backup.address() + " (" + backup.location()
+                                    + ") has a directory as its repository, which is lost with the host.")
+                    .withHint("Use a repository on another machine, or mount one with a mount block."));
+        }
+    }
+
+    private void checkBackupService(Resource volume) {
+        Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
+        List<String> users = resources.values().stream()
+                .filter(service -> service.address().is(Kinds.SERVICE)
+                        && service.dependencies().contains(volume.address()))
+                .map(service -> ObjectNames.dockerName(service.address()))
+                .toList();
+        if (backup != null) {
+            BackupSpec.of(backup.spec())
+                    .service()
+                    .filter(name -> !users.contains(name))
+                    .ifPresent(name -> diagnostics.add(Diagnostic.warning(
+                                    "Backup names an unknown service",
+                                    backup.address() + " (" + backup.location() + ") runs its command in "
+                                            + ValuePrinter.quote(name)
+                                            + ", but no service of that name mounts the volume. The command would be skipped.")
+                            .suggesting(name, users)));
+        }
     }
 
     private void install(Address address, String program, List<String> hosts, String location) {

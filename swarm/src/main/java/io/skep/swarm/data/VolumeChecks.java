@@ -9,6 +9,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
@@ -48,13 +49,16 @@ public final class VolumeChecks implements PlanCheck {
             Change change = context.change(volume);
             if (change instanceof Change.Delete) {
                 before.ifPresent(spec -> checkRemoval(context, volume, spec, desired, found));
+            } else if (change instanceof Change.Forget) {
+                before.filter(_ -> context.observed(volume) instanceof Observed.Present)
+                        .ifPresent(spec -> found.add(describeForgetting(context, volume, spec)));
             } else if (desired.containsKey(volume) && !(change instanceof Change.Replace)) {
                 checkKept(context, volume, before, Objects.requireNonNull(desired.get(volume)), found);
             }
         }
         VolumeRoutes routes = new VolumeRoutes(context);
         routes.groups().forEach(group -> checkRoute(context, routes, group, found));
-        context.desiredAddresses(Kinds.SERVICE).forEach(service -> checkService(context, service, desired, found));
+        found.addAll(VolumeServices.check(context, routes, desired));
         return found;
     }
 
@@ -86,6 +90,19 @@ public final class VolumeChecks implements PlanCheck {
                                 + "  lifecycle { destroy = false } }."));
             }
         }
+    }
+
+    private static Diagnostic describeForgetting(PlanContext context, Address volume, LocalVolumeSpec before) {
+        boolean backedUp = context.change(volume.as(Kinds.BACKUP)) instanceof Change.Forget;
+        return Diagnostic.warning(
+                        "Volume is no longer managed",
+                        "The data of " + volume + " stays on "
+                                + before.hostAddress().label() + ", but nothing keeps the services that mount it there."
+                                + (backedUp
+                                        ? " Its backup timer stays too, and fails if this plan uninstalls restic."
+                                        : ""))
+                .withHint("Give those services constraints = [\"node.hostname==NAME\"]."
+                        + (backedUp ? " To end the backups, remove the backup block and apply that first." : ""));
     }
 
     private static void checkKept(
@@ -213,27 +230,7 @@ public final class VolumeChecks implements PlanCheck {
         }
     }
 
-    private static void checkService(
-            PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
-        ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
-        List<String> mounted = LocalVolumeSpec.mountedBy(service);
-        desired.forEach((volume, spec) -> {
-            // A service that a partial plan leaves out gets its constraint later.
-            boolean planned = !(context.change(address) instanceof Change.NoOp)
-                    || context.lifecycle(address).ignores("constraints");
-            if (planned
-                    && mounted.contains(spec.name())
-                    && !service.constraints().contains(LocalVolumeSpec.constraint(spec.name()))) {
-                found.add(error(
-                        "Service cannot be kept with its volume",
-                        context.describe(address) + " mounts " + volume
-                                + ", but skep cannot add the constraint that keeps it on the volume's host.",
-                        "Write the source as " + volume + ".name, and do not name constraints in ignore_changes."));
-            }
-        });
-    }
-
-    private static Diagnostic error(String summary, String detail, String hint) {
+    static Diagnostic error(String summary, String detail, String hint) {
         return Diagnostic.error(summary, detail).withHint(hint);
     }
 }

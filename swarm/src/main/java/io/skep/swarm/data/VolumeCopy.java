@@ -157,7 +157,8 @@ public record VolumeCopy(Address host, String root, String name) {
         Answer answer = Answer.of(answers.stream());
         for (String old : answer.all("old")) {
             context.progress("note: " + host.label() + " keeps its old copy as the volume " + old
-                    + ". To remove it, run: skep ssh " + Command.quote(host.toString()) + " -- sudo docker volume rm "
+                    + ", unless the host is destroyed. To remove it, run: skep ssh " + Command.quote(host.toString())
+                    + " -- sudo docker volume rm "
                     + old);
         }
         return answer;

@@ -79,7 +79,9 @@ final class ServiceForecast {
 
     ServiceImpact impact() {
         List<Effect> effects = effects();
-        List<String> mounted = LocalVolumes.of(before).names();
+        List<String> mounted = LocalVolumes.of(before).names().stream()
+                .filter(name -> !isFollowed(name))
+                .toList();
         SharedMounts shares =
                 mounted.isEmpty() ? new SharedMounts(swarm.context(), List.of()) : SharedMounts.of(swarm.context());
         LocalVolumes volumes = new LocalVolumes(
@@ -174,6 +176,16 @@ final class ServiceForecast {
                 .filter(network -> attached.contains(network.withoutDeposedSuffix()))
                 .anyMatch(network -> context.change(network) instanceof Change.Replace
                         || (network.isDeposed() && context.change(network) instanceof Change.Delete));
+    }
+
+    /** Returns whether skep has the newest copy of a volume in hand, although the service lacks its constraint so far. */
+    private boolean isFollowed(String name) {
+        PlanContext context = swarm.context();
+        return after.constraints().contains(LocalVolumeSpec.constraint(name))
+                && context.addresses(Kinds.VOLUME).stream()
+                        .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
+                        .anyMatch(volume ->
+                                volume.name().equals(name) && volume.status() == LocalVolumeSpec.Status.ACTIVE);
     }
 
     private boolean isPausedForVolume() {

@@ -87,7 +87,7 @@ public record VolumeSpec(
                     optional(
                             "name",
                             new Type.Form("[A-Za-z0-9][\\w.-]+", "a volume's name, such as \"shop_db\""),
-                            "A local volume's name in Docker. Default: the block's label."),
+                            "A local volume's name in Docker, which cannot change. Default: its module, label and key, joined with dashes."),
                     optional(
                                     "driver",
                                     TEXT,

@@ -42,14 +42,18 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     /** A restore, and the sentences that say what it does. */
     public record Restore(Step step, Snapshot snapshot, String preview) {}
 
-    /** Finds a declared volume of the state by its name or address. */
+    /** Finds a declared volume of the state by its address, its name or its label. */
     public static VolumeBackups of(ReadContext context, State state, Topology topology, String name)
             throws InterruptedException {
         List<VolumeHealth> volumes = VolumeHealth.readAll(state, context);
         VolumeHealth volume = Stream.concat(
                         volumes.stream()
                                 .filter(each -> each.address().toString().equals(name)),
-                        volumes.stream().filter(each -> each.name().equals(name)))
+                        Stream.concat(
+                                volumes.stream().filter(each -> each.name().equals(name)),
+                                volumes.stream()
+                                        .filter(each ->
+                                                each.address().dashedName().equals(name))))
                 .findFirst()
                 .orElseThrow(() -> new UserError(
                         "The state has no declared volume named " + name + ".", NextStep.skep("volume", "list")));
@@ -106,7 +110,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 .orElseThrow(() -> new UserError(
                         "Volume " + volume.name() + " has no snapshot" + (id.equals(Snapshot.LATEST) ? "" : " " + id)
                                 + ".",
-                        NextStep.skep("volume", "snapshots", volume.name())));
+                        NextStep.skep("volume", id.equals(Snapshot.LATEST) ? "backup" : "snapshots", volume.name())));
     }
 
     /** Plans to replace the volume's data. A lost volume returns on the host that the topology names. */

@@ -131,6 +131,8 @@ class DeclaredVolumesTest {
         JsonNode task = runningTasks().getFirst();
         String holder = hostOf(task);
         String other = holder.equals("alpha") ? "bravo" : "alpha";
+        assertThat(run(REFUSED, TOPOLOGY.replace("m[\"alpha\"]", "m[\"" + other + "\"]"), "plan"))
+                .contains("service.db uses a volume named db on " + holder);
         fleet.write(holder, DATA, "rows");
 
         assertThat(run(REFUSED, TOPOLOGY.replace("m[\"alpha\"]", "m[\"" + other + "\"]"), "plan"))
@@ -172,6 +174,12 @@ class DeclaredVolumesTest {
         fleet.write("bravo", DATA, "another service's rows");
         assertThat(run(REFUSED, ON_BRAVO, "plan"))
                 .contains("bravo already has a volume named db that skep did not create");
+        assertThat(run(
+                        REFUSED,
+                        TOPOLOGY.replace("m[\"alpha\"]", "m[\"charlie\"]")
+                                .replace("  mount {", "  constraints = [\"node.hostname==alpha\"]\n  mount {"),
+                        "plan"))
+                .contains("to charlie, which the constraint node.hostname==alpha of service.db");
         assertThat(run(REFUSED, TOPOLOGY, "plan", "-replace=host.m[\"alpha\"]", "-target=host.m[\"alpha\"]"))
                 .contains("Volume would be lost with its host", "-target=volume.db");
     }
@@ -244,6 +252,37 @@ class DeclaredVolumesTest {
         run(0, topology.replace("\"s\"", "\"m\""), "apply", "-auto-approve");
 
         assertRunsWithData("alpha", topology.replace("\"s\"", "\"m\""));
+    }
+
+    @Test
+    void forgetting_a_volume_warns_and_declaring_it_again_moves_it() throws IOException {
+        create(TOPOLOGY);
+
+        assertThat(run(
+                        0,
+                        TOPOLOGY.replace(VOLUME, "removed { from = volume.db  lifecycle { destroy = false } }\n"),
+                        "apply",
+                        "-auto-approve"))
+                .contains("nothing keeps the services that mount it there");
+        assertThat(run(0, ON_BRAVO, "apply", "-auto-approve"))
+                .contains("alpha -> bravo")
+                .doesNotContain("left behind");
+
+        assertRunsWithData("bravo", ON_BRAVO);
+    }
+
+    @Test
+    void a_backup_that_would_not_protect_the_data_gets_a_warning() throws IOException {
+        String topology = TOPOLOGY.replace(VOLUME, """
+                variable "password" { sensitive = true }
+                volume "db" {
+                  host = host.m["alpha"]
+                  backup { repository = "/srv/backups"  password = var.password  command = ["dump"]  service = "dbb" }
+                }
+                """);
+
+        assertThat(run(0, topology, "validate", "-var=password=correct horse"))
+                .contains("Backups stay on the volume's host", "Backup names an unknown service");
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ class MonitoringTest {
             volume "db" {
               host = host.m["a"]
               backup {
-                repository = "/backups"
+                repository = "s3:https://s3.example.org/backups"
                 password   = sensitive(file("password"))
               }
             }

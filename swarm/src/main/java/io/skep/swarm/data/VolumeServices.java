@@ -1,0 +1,116 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.impact.PlannedNode;
+import io.skep.swarm.impact.PlannedSwarm;
+import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Refuses a plan after which a service could not run with its declared volume, or would find it empty. */
+final class VolumeServices {
+
+    private VolumeServices() {}
+
+    static List<Diagnostic> check(
+            PlanContext context, VolumeRoutes routes, SortedMap<Address, LocalVolumeSpec> desired) {
+        List<Diagnostic> found = new ArrayList<>();
+        for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
+            checkService(context, address, desired, found);
+            ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
+            desired.forEach((volume, spec) -> {
+                if (!LocalVolumeSpec.mountedBy(service).contains(spec.name())
+                        || context.change(volume) instanceof Change.NoOp) {
+                    return;
+                } else if (routes.groupOf(volume).legs().stream().anyMatch(VolumeRoutes.Leg::moves)) {
+                    checkConstraints(context, address, service, volume, spec).ifPresent(found::add);
+                } else if (context.observed(volume) instanceof Observed.Absent && !context.isStored(volume)) {
+                    checkTasks(context, address, volume, spec).ifPresent(found::add);
+                }
+            });
+        }
+        return found;
+    }
+
+    private static void checkService(
+            PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
+        ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
+        List<String> mounted = LocalVolumeSpec.mountedBy(service);
+        desired.forEach((volume, spec) -> {
+            // A service that a partial plan leaves out gets its constraint later.
+            boolean planned = !(context.change(address) instanceof Change.NoOp)
+                    || context.lifecycle(address).ignores("constraints");
+            if (planned
+                    && mounted.contains(spec.name())
+                    && !service.constraints().contains(LocalVolumeSpec.constraint(spec.name()))) {
+                found.add(VolumeChecks.error(
+                        "Service cannot be kept with its volume",
+                        context.describe(address) + " mounts " + volume
+                                + ", but skep cannot add the constraint that keeps it on the volume's host.",
+                        "Write the source as " + volume + ".name, and do not name constraints in ignore_changes."));
+            }
+        });
+    }
+
+    private static Optional<Diagnostic> checkConstraints(
+            PlanContext context, Address address, ServiceSpec service, Address volume, LocalVolumeSpec spec) {
+        PlannedSwarm swarm = new PlannedSwarm(context);
+        return swarm.nodes().stream()
+                .filter(node -> node.address().equals(spec.hostAddress().node()))
+                .flatMap(node -> node.after().stream())
+                .flatMap(node -> swarm.placementOf(service).constraints().stream()
+                        .filter(constraint ->
+                                !constraint.mayMatch(node) && !constraint.key().contains(LocalVolumeSpec.gate(""))))
+                .findFirst()
+                .map(constraint -> VolumeChecks.error(
+                        "Service cannot follow its volume",
+                        "This plan moves " + volume + " to "
+                                + spec.hostAddress().label() + ", which "
+                                + (OpaqueValues.containsSecret(service.rawConstraints())
+                                        ? "a constraint"
+                                        : "the constraint " + constraint)
+                                + " of " + context.describe(address) + " rules out.",
+                        "Remove that constraint. skep keeps the service on the volume's host."));
+    }
+
+    /** The swarm also knows of tasks on hosts that could not be asked for their volumes. */
+    private static Optional<Diagnostic> checkTasks(
+            PlanContext context, Address address, Address volume, LocalVolumeSpec spec) {
+        Optional<SwarmSurvey> survey = context.survey(SwarmSurvey.class)
+                .filter(_ -> LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, address))
+                        .contains(spec.name()))
+                .filter(_ -> VolumeSurvey.of(context).of(spec.name()).values().stream()
+                        .noneMatch(answer -> answer.has("user") || answer.has("unmarked")));
+        List<String> nodeIds = survey.stream()
+                .flatMap(swarm -> swarm.services().stream()
+                        .filter(service -> service.name().equals(ObjectNames.dockerName(address)))
+                        .flatMap(service -> swarm.nodesOfTasks(service).orElse(List.of()).stream()))
+                .toList();
+        return PlannedNode.all(context).stream()
+                .filter(node -> node.before()
+                        .filter(state -> nodeIds.contains(new NodeView(state).id()))
+                        .isPresent())
+                .map(node -> node.address().host())
+                .filter(host -> !host.equals(spec.hostAddress()))
+                .findFirst()
+                .map(host -> VolumeChecks.error(
+                        "Volume has data on another host",
+                        context.describe(volume) + " is declared on "
+                                + spec.hostAddress().label() + ", but " + address + " uses a volume named "
+                                + spec.name() + " on " + host.label() + ".",
+                        "To keep that data, set host = " + host + " and apply, and then change the host."));
+    }
+}
