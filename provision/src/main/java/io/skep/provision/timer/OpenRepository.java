@@ -37,8 +37,11 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
             eval "$(cat)"
             export LC_ALL=C
             command -v restic > /dev/null || { echo 'restic is not installed' >&2; exit 1; }
-            { error=$(timeout "$2" restic snapshots --json --no-lock --no-cache --host "$SKEP_TOPOLOGY" --tag "$1" 2>&1 >&3); } 3>&1
-            status=$?
+            list() { timeout "$2" restic snapshots --json --no-lock --no-cache --host "$SKEP_TOPOLOGY" --tag "$1" 2>&1 >&3; echo $?; }
+            # Newer versions keep retrying while the bucket is missing.
+            { error=$(list "$@" | sed '/bucket does not exist/q'); } 3>&1
+            status=$(printf '%s\\n' "$error" | sed -n '$p')
+            case $status in *'bucket does not exist'*) status=10 ;; '' | *[!0-9]*) status=1 ;; *) error=${error%"$status"} ;; esac
             if [ $status = 10 ] || printf '%s\\n' "$error" |
               grep -Eiq "unable to open config file.*(no such file|not exist|doesn't exist|NotFound|(blob|object) not found|(:|error) 404)"
             then

@@ -208,7 +208,7 @@ class DatabaseOnVolumeTest {
     @Order(4)
     void all_hosts_are_replaced_by_applies_that_are_killed_at_every_step() throws Exception {
         List<String> before = machines();
-        example.edit("1001m", "1002m");
+        example.edit("\"100", "\"110");
         Set<String> killedAt = new HashSet<>();
 
         while (killAtNewStep(killedAt)) {
