@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
@@ -89,14 +90,18 @@ final class SwarmCa {
     /** Waits until every node has the swarm's new root certificate, and returns the CA outputs to store. */
     static Entries awaitRotation(ApplyContext context) throws RemoteException, InterruptedException {
         List<String> downNodes = new ArrayList<>();
+        List<String> lateNodes = new ArrayList<>();
         try {
             return context.poll(
                     ROTATION_TIMEOUT,
                     "the swarm's new root certificate did not reach every node",
-                    () -> Managers.executeOnce(context, manager -> pollRotation(manager, downNodes)));
+                    () -> Managers.executeOnce(context, manager -> pollRotation(manager, downNodes, lateNodes)));
         } catch (RemoteException timeout) {
-            if (downNodes.isEmpty()) {
+            if (downNodes.isEmpty() && lateNodes.isEmpty()) {
                 throw timeout;
+            } else if (downNodes.isEmpty()) {
+                throw new RemoteException(timeout.getMessage() + ": it is still missing on " + String.join(", ", lateNodes), false, timeout)
+                        .advising(NextStep.manual("Free space on those hosts if their disks are full, or see their engines' logs."));
             }
             throw new RemoteException(
                     timeout.getMessage() + ": " + String.join(", ", downNodes)
@@ -109,16 +114,21 @@ final class SwarmCa {
         }
     }
 
-    private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes)
+    private static Optional<Entries> pollRotation(EngineApi manager, List<String> downNodes, List<String> lateNodes)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
         boolean rotating = membership.cluster().isRotatingRoot();
         String root = membership.cluster().trustRoot();
         boolean trusted = true;
         downNodes.clear();
+        lateNodes.clear();
         for (NodeView node : manager.nodes()) {
             if (node.isReady()) {
-                trusted &= isSamePem(root, node.trustRoot().orElse(root));
+                boolean trustsRoot = isSamePem(root, node.trustRoot().orElse(root));
+                trusted &= trustsRoot;
+                if (!trustsRoot || !node.issuerKey().equals(membership.cluster().issuerKey())) {
+                    lateNodes.add(node.displayName());
+                }
             } else if (rotating) {
                 downNodes.add(node.displayName());
             }

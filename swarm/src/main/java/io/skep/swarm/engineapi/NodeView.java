@@ -113,6 +113,11 @@ public record NodeView(ObjectNode json) {
         return json.at("/Description/TLSInfo/TrustRoot").stringValueOpt();
     }
 
+    /** Returns the public key of the CA that issued the node's certificate. */
+    public String issuerKey() {
+        return text("/Description/TLSInfo/CertIssuerPublicKey");
+    }
+
     private String text(String pointer) {
         return json.at(pointer).asString("");
     }

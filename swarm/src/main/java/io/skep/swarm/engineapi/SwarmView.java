@@ -43,4 +43,9 @@ public record SwarmView(JsonNode json) {
     public String toString() {
         return "swarm " + id();
     }
+
+    /** Returns the public key of the CA that issues new certificates. */
+    public String issuerKey() {
+        return json.at("/TLSInfo/CertIssuerPublicKey").asString("");
+    }
 }
