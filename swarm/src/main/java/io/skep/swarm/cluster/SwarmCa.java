@@ -1,7 +1,7 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -100,8 +100,12 @@ final class SwarmCa {
             if (downNodes.isEmpty() && lateNodes.isEmpty()) {
                 throw timeout;
             } else if (downNodes.isEmpty()) {
-                throw new RemoteException(timeout.getMessage() + ": it is still missing on " + String.join(", ", lateNodes), false, timeout)
-                        .advising(NextStep.manual("Free space on those hosts if their disks are full, or see their engines' logs."));
+                throw new RemoteException(
+                                timeout.getMessage() + ": it is still missing on " + String.join(", ", lateNodes),
+                                false,
+                                timeout)
+                        .advising(NextStep.manual(
+                                "Free space on those hosts if their disks are full, or see their engines' logs."));
             }
             throw new RemoteException(
                     timeout.getMessage() + ": " + String.join(", ", downNodes)

@@ -1,6 +1,7 @@
 package io.skep.swarm.fake;
 
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -319,7 +320,8 @@ public final class FakeSwarm {
             store.list("nodes").forEach(this::trustCurrentRoot);
             cluster.advanceRotation(store.list("nodes").stream()
                     .allMatch(node ->
-                            node.path("Status").path("State").asString("").equals("ready")));
+                            node.path("Status").path("State").asString("").equals("ready")
+                                    && new NodeView(node).issuerKey().isEmpty()));
         } else if (cluster.hasRotated()) {
             store.list("nodes").stream()
                     .filter(node -> !node.at("/Description/TLSInfo/TrustRoot")

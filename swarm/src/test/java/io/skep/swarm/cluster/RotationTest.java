@@ -84,6 +84,24 @@ class RotationTest {
     }
 
     @Test
+    void a_ready_node_that_holds_up_a_rotation_is_named_and_awaited_once() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
+        fleet.swarmOf("a")
+                .byHand(
+                        "nodes",
+                        fleet.engine("b").member().nodeId(),
+                        node -> node.withObject("/Description/TLSInfo")
+                                .put("CertIssuerPublicKey", "the former root's"));
+        List<Step> steps = swarm(fleet, Entries.NONE).steps(rotate("ca", "2"));
+
+        assertThatThrownBy(() -> fleet.context.run(steps))
+                .isInstanceOfSatisfying(
+                        RemoteException.class,
+                        error -> assertThat(error.retryable()).isFalse())
+                .hasMessageEndingWith("it is still missing on b");
+    }
+
+    @Test
     void an_interrupted_rotation_is_reported_as_pending_and_is_not_started_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         ResourceUpdateFixture swarm = swarm(fleet, Entries.NONE);
