@@ -34,7 +34,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(61);
+        assertThat(names).doesNotHaveDuplicates().hasSize(64);
     }
 
     @Test
@@ -42,7 +42,7 @@ class SwarmTypesTest {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE)) {
             for (Class<? extends Step> stepType : type.stepClasses().values()) {
                 for (var component : stepType.getRecordComponents()) {
-                    assertThat(component.getType()).isIn(Address.class, Entries.class, String.class, long.class);
+                    assertThat(component.getType()).isIn(Address.class, Entries.class, String.class, long.class, boolean.class);
                 }
             }
         }

@@ -8,7 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 
 /**
  * One remote operation of a plan. Implementations are records, and a saved plan stores their components (addresses,
- * strings, numbers and entries).
+ * strings, numbers, booleans and entries).
  *
  * <p>A step must be idempotent: it checks first and returns early if its work is already done.
  */
