@@ -7,7 +7,7 @@
 files=${1:-2000}
 data=/var/lib/docker/volumes/data/_data
 
-create_hosts 2 'system = "debian:trixie"  with_engine = true' "
+create_hosts 2 $'system = "debian:trixie"\nwith_engine = true' "
   engine { preload = [\"$image\"] }
   swarm { role = count.index == 0 ? \"manager\" : \"worker\" }"
 
