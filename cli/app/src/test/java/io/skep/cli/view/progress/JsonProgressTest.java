@@ -55,7 +55,7 @@ class JsonProgressTest {
                         "\"type\":\"planned_change\",\"change\":{" + RESOURCE + ",\"action\":\"create\"}}",
                         "\"type\":\"change_summary\",\"changes\":{\"add\":1,\"change\":0,\"import\":0,\"remove\":0,"
                                 + "\"operation\":\"plan\"},\"impact\":{\"drains\":[],\"undrained_restarts\":[],"
-                                + "\"services\":[],\"services_complete\":true,\"unplaceable\":[],\"left_behind\":[],\"quorum\":null,\"losses\":[]}}");
+                                + "\"services\":[],\"services_complete\":true,\"unplaceable\":[],\"left_behind\":[],\"volumes\":[],\"quorum\":null,\"losses\":[]}}");
     }
 
     @Test
