@@ -61,4 +61,19 @@ class FailedRolloutTest {
         assertThat(fleet.runSuccessfully("plan").contains("has no capacity for a new task"))
                 .isEqualTo(warns);
     }
+
+    @Test
+    void a_start_first_update_that_old_tasks_block_finishes_with_stop_first() throws IOException {
+        Fleet fleet = new Fleet(
+                directory,
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
+        fleet.edit("web:1", "web:2");
+        RunResult blocked = fleet.run("apply", "-auto-approve");
+        assertThat(blocked.exit()).isEqualTo(11);
+        assertThat(blocked.err()).contains("\"stop-first\"");
+
+        fleet.edit("start-first", "stop-first");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(fleet.runSuccessfully("plan").contains("No changes")).isTrue();
+    }
 }

@@ -1,5 +1,7 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -20,6 +22,11 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
 
     /** Any number of services may be converging, so their polls take turns instead of flooding the manager. */
     private static final Semaphore POLLS = new Semaphore(20, true);
+
+    /** A failed start-first update can leave two tasks in one slot, and then Swarm has no room to continue it. */
+    private static final NextStep STOP_FIRST = NextStep.manual(
+            "Fix the cause shown above. If the old tasks hold the place that the new ones need, add a node, or apply"
+                    + " once with the update order \"stop-first\".");
 
     @Override
     public String title() {
@@ -50,7 +57,13 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                     ConnectivityCheck.check(context, address, desired, snapshot);
                     return Entries.NONE;
                 }
-                case RolloutStatus.Failed failed -> throw RolloutFailure.of(context, dockerName(), failed);
+                case RolloutStatus.Failed failed -> {
+                    ConvergenceException failure = RolloutFailure.of(context, dockerName(), failed);
+                    boolean blockedByOldTasks = failed.outcome().equals("no-node")
+                            && snapshot.outdated() > 0
+                            && desired.update().startsFirst();
+                    throw blockedByOldTasks ? failure.advising(STOP_FIRST) : failure;
+                }
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
             snapshot = readSnapshot(context, desired);
