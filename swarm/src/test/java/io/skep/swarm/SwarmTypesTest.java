@@ -42,7 +42,8 @@ class SwarmTypesTest {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE)) {
             for (Class<? extends Step> stepType : type.stepClasses().values()) {
                 for (var component : stepType.getRecordComponents()) {
-                    assertThat(component.getType()).isIn(Address.class, Entries.class, String.class, long.class, boolean.class);
+                    assertThat(component.getType())
+                            .isIn(Address.class, Entries.class, String.class, long.class, boolean.class);
                 }
             }
         }

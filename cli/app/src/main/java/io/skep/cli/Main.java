@@ -34,6 +34,9 @@ public final class Main {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // Otherwise picocli searches every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
+        // A virtual thread that waits while it loads a class keeps its carrier. With one carrier per core, two such
+        // threads can leave none for the thread that they wait for. Carriers start only when they are needed.
+        System.setProperty("jdk.virtualThreadScheduler.parallelism", "256");
         if (SkepCommand.isStartedAsDockerMachine()) {
             return MachineEntryPoint.runDockerMachine(args, CommandContext.system(out, err));
         }

@@ -1,8 +1,8 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
-import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
