@@ -213,6 +213,8 @@ class DatabaseOnVolumeTest {
 
         while (killAtNewStep(killedAt)) {
             assertThat(killedAt).hasSizeLessThan(120);
+            // A plan rightly refuses a host that does not answer, and the last apply may have just created one.
+            Lab.await("every running host listens for SSH", DatabaseOnVolumeTest::hostsHaveBooted);
         }
 
         assertThat(killedAt)
@@ -221,6 +223,16 @@ class DatabaseOnVolumeTest {
         assertThat(machines()).hasSize(3).doesNotContainAnyElementsOf(before);
         assertIntactOn(holder);
         skep.succeed("plan", "-detailed-exitcode");
+    }
+
+    private static boolean hostsHaveBooted() throws InterruptedException {
+        for (String machine : machines()) {
+            if (lab.docker("exec", machine, "cat", "/proc/net/tcp").stream()
+                    .noneMatch(socket -> socket.contains(":0016 00000000:0000 0A"))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns false if the apply completed, because it reached no point at which it has not been killed yet. */
