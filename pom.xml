@@ -19,6 +19,7 @@
 
   <modules>
     <module>plans</module>
+    <module>plans/providers</module>
     <module>drivers</module>
     <module>drivers/google</module>
     <module>drivers/aws</module>
@@ -255,6 +256,11 @@
         <groupId>com.hierynomus</groupId>
         <artifactId>sshj</artifactId>
         <version>${sshj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpg-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

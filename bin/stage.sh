@@ -15,7 +15,7 @@ say() { printf 'skep: %s\n' "$*" >&2; }
 
 fingerprint() {
     echo "$runtime $JAVA_HOME"
-    for module in cli/app $(for driver in $drivers; do echo "drivers/$driver"; done); do
+    for module in cli/app plans/providers $(for driver in $drivers; do echo "drivers/$driver"; done); do
         (cd "$home/$module/$built" && cksum ./*.jar lib/*.jar)
     done
     cat "$JAVA_HOME/release" "$0" "$launcher"/* "$home/bin/setup.sh" "$home/bin/lab-setup.sh" | cksum
@@ -27,6 +27,8 @@ copy_files() {
     cp "$launcher"/*.sh "$home/bin/setup.sh" "$home/bin/lab-setup.sh" "$stage/libexec"
     cp "$home/cli/app/$built"/cli-*.jar "$home/cli/app/$built"/lib/*.jar "$stage/lib"
     (cd "$home/cli/app/$built" && printf '%s\n' cli-*.jar && cd lib && printf '%s\n' *.jar) >"$stage/lib/classpath"
+    mkdir "$stage/lib/providers"
+    cp "$home/plans/providers/$built"/*.jar "$home/plans/providers/$built"/lib/*.jar "$stage/lib/providers"
     for driver in $drivers; do
         mkdir -p "$stage/drivers/$driver"
         cp "$home/drivers/$driver/$built"/*.jar "$home/drivers/$driver/$built"/lib/*.jar "$stage/drivers/$driver"
