@@ -1,0 +1,70 @@
+package io.skep.plans.provider.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The directories in {@code SKEP_PLUGIN_DIR}, in the packed or unpacked layout of Terraform's filesystem mirrors. */
+record FilesystemMirror(List<Path> directories) {
+
+    static final String VARIABLE = "SKEP_PLUGIN_DIR";
+
+    static FilesystemMirror of(Path topologyDirectory, Map<String, String> environment) {
+        return new FilesystemMirror(
+                Stream.of(environment.getOrDefault(VARIABLE, "").split(":", -1))
+                        .filter(name -> !name.isEmpty())
+                        .map(name -> topologyDirectory.resolve(name).toAbsolutePath())
+                        .toList());
+    }
+
+    /** Returns the zips and directories for this platform by version, each list in the order of the mirror's directories. */
+    SortedMap<ProviderVersion, List<Path>> packages(ProviderSource source) throws IOException {
+        SortedMap<ProviderVersion, List<Path>> packages = new TreeMap<>();
+        String zip = "(?i)terraform-provider-" + source.type() + "_(.+)_" + ProviderRelease.PLATFORM + "\\.zip";
+        for (Path directory : directories) {
+            for (Path entry : entries(directory, source)) {
+                String name = entry.getFileName().toString();
+                Path path = name.matches(zip) ? entry : entry.resolve(ProviderRelease.PLATFORM);
+                ProviderVersion.parse(name.replaceFirst(zip, "$1"))
+                        .filter(_ -> Files.exists(path))
+                        .ifPresent(version -> packages.computeIfAbsent(version, _ -> new ArrayList<>())
+                                .add(path));
+            }
+        }
+        return packages;
+    }
+
+    private static List<Path> entries(Path directory, ProviderSource source) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        for (String address : source.addresses()) {
+            if (Files.isDirectory(directory.resolve(address))) {
+                try (Stream<Path> listing = Files.list(directory.resolve(address))) {
+                    listing.sorted().forEach(entries::add);
+                }
+            }
+        }
+        return entries;
+    }
+
+    /** Returns a sentence, with a space before it, on what the mirror has instead of a missing package. */
+    String describe(ProviderSource source) throws IOException {
+        if (directories.isEmpty()) {
+            return "";
+        }
+        List<String> versions =
+                packages(source).keySet().stream().map(String::valueOf).toList();
+        return " " + VARIABLE + " has " + (versions.isEmpty() ? "no version" : "only " + String.join(", ", versions))
+                + " for " + ProviderRelease.PLATFORM
+                + directories.stream()
+                        .filter(directory -> !Files.isDirectory(directory))
+                        .findFirst()
+                        .map(directory -> ", and " + directory + " is not a directory.")
+                        .orElse(".");
+    }
+}

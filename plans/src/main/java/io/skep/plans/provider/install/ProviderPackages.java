@@ -1,0 +1,92 @@
+package io.skep.plans.provider.install;
+
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.install.ProviderLock.Pin;
+import io.skep.plans.text.UserFiles;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the provider packages that are on this machine. It never uses the network. Thread-safe. */
+public final class ProviderPackages {
+
+    private final Path directory;
+    private final FilesystemMirror mirror;
+    private final PackageCache cache;
+
+    public ProviderPackages(Path topologyDirectory, Map<String, String> environment) {
+        this.directory = topologyDirectory;
+        this.mirror = FilesystemMirror.of(topologyDirectory, environment);
+        this.cache = new PackageCache(topologyDirectory, environment);
+    }
+
+    /**
+     * Returns the locked version of a provider, with a verified checksum. If the provider is not locked, returns the
+     * newest allowed version in the filesystem mirror, or else a cached version that the constraint names exactly.
+     *
+     * @throws UserError if there is no such package
+     */
+    public ProviderPackage find(ProviderSource source, VersionConstraint constraint) {
+        Optional<Pin> pin = ProviderLock.read(directory).pin(source);
+        try {
+            Optional<ProviderVersion> version = pin.isPresent()
+                    ? Optional.of(lockedVersion(source, pin.get(), constraint))
+                    : constraint
+                            .newestOf(mirror.packages(source).keySet())
+                            .or(() -> constraint.exact().filter(constraint::allows));
+            List<UnpackedPackage> builds =
+                    version.isPresent() ? builds(new ProviderRelease(source, version.get())) : List.of();
+            if (builds.isEmpty()) {
+                String wanted = version.map(String::valueOf).orElse(constraint.toString());
+                throw new UserError(
+                        "Provider " + (source + " " + wanted).strip() + " is not installed." + mirror.describe(source),
+                        NextStep.skep("init"));
+            }
+            return builds.stream()
+                    .filter(build -> build.matches(pin.map(Pin::hashes).orElse(List.of())))
+                    .findFirst()
+                    .orElseThrow(() -> new UserError(
+                            mismatch(builds.getFirst(), builds.getFirst().directory()), NextStep.skep("init")))
+                    .runnable();
+        } catch (IOException e) {
+            throw failure("read", source, e);
+        }
+    }
+
+    /** Returns the builds of a release: those of the mirror, and then those of the cache. */
+    private List<UnpackedPackage> builds(ProviderRelease release) throws IOException {
+        List<UnpackedPackage> builds = new ArrayList<>();
+        for (Path path : mirror.packages(release.source()).getOrDefault(release.version(), List.of())) {
+            builds.add(cache.open(release, path));
+        }
+        builds.addAll(cache.builds(release));
+        return builds;
+    }
+
+    static ProviderVersion lockedVersion(ProviderSource source, Pin pin, VersionConstraint constraint) {
+        // Without a constraint, a locked pre-release stays usable.
+        if (!constraint.toString().isEmpty() && !constraint.allows(pin.version())) {
+            throw new UserError(
+                    ProviderLock.FILE + " locks provider " + source + " at " + pin.version()
+                            + ", which the version constraint \"" + constraint + "\" does not allow.",
+                    NextStep.skep("init", "-upgrade"));
+        }
+        return pin.version();
+    }
+
+    static String mismatch(UnpackedPackage found, Object origin) {
+        return "Provider " + found.release() + " from " + origin + " matches none of the checksums in "
+                + ProviderLock.FILE + ". Its checksum is " + found.hashes().getFirst() + ".";
+    }
+
+    static UserError failure(String verb, ProviderSource source, IOException cause) {
+        String file = cause instanceof FileSystemException failed ? failed.getFile() + ": " : "";
+        return new UserError(
+                "Cannot " + verb + " provider " + source + ": " + file + UserFiles.reason(cause) + ".", cause);
+    }
+}
