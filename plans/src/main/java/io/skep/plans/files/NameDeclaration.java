@@ -1,5 +1,6 @@
 package io.skep.plans.files;
 
+import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;

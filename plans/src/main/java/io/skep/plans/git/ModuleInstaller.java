@@ -6,9 +6,10 @@ import io.skep.plans.core.config.source.GitSource;
 import io.skep.plans.core.config.source.ModuleCache;
 import io.skep.plans.core.config.source.ModuleLock;
 import io.skep.plans.core.config.source.ModuleSources;
+import io.skep.plans.core.format.PinPolicy;
+import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.files.SourceFileWriter;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.UserFiles;
@@ -27,20 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the Git modules of a topology into its cache, and pins them in its lock file. The lock file changes only if
- * every module was loaded. Runs in one directory take turns. Without Git sources or a lock file, nothing is written,
+ * every module was loaded, and loses unused pins. Runs in one directory take turns. Without Git sources or a lock file, nothing is written,
  * and git runs only for what is not pinned or not cached. Use an installer once.
  */
 public final class ModuleInstaller {
-
-    /** What may happen to the lock file. */
-    public enum PinPolicy {
-        /** Pins stay, missing ones are added, and unused ones are removed. */
-        KEEP,
-        /** Every ref is looked up again. */
-        UPGRADE,
-        /** A source without a pin is an error. */
-        READ_ONLY
-    }
 
     private final Path directory;
     private final Map<String, String> environment;

@@ -40,6 +40,14 @@ record FilesystemMirror(List<Path> directories) {
         return packages;
     }
 
+    List<UnpackedPackage> builds(ProviderRelease release, PackageCache cache) throws IOException {
+        List<UnpackedPackage> builds = new ArrayList<>();
+        for (Path path : packages(release.source()).getOrDefault(release.version(), List.of())) {
+            builds.add(cache.open(release, path));
+        }
+        return builds;
+    }
+
     private static List<Path> entries(Path directory, ProviderSource source) throws IOException {
         List<Path> entries = new ArrayList<>();
         for (String address : source.addresses()) {

@@ -1,6 +1,7 @@
 package io.skep.plans.provider.install;
 
 import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.HomeDirectory;
@@ -43,7 +44,17 @@ final class PackageCache {
         /** Returns the zip's path. One that must be downloaded is written to {@code scratch}. */
         Path obtain(Path scratch) throws IOException;
 
+        /** Returns checksums of which the package must have one. If there are none, any package will do. */
+        List<String> checksums();
+
         default void verify(UnpackedPackage unpacked) {}
+    }
+
+    private record LocalZip(Path path, List<String> checksums) implements Archive {
+        @Override
+        public Path obtain(Path scratch) {
+            return path;
+        }
     }
 
     private static final String FILES = "files";
@@ -78,13 +89,12 @@ final class PackageCache {
     UnpackedPackage open(ProviderRelease release, Path path) throws IOException {
         return Files.isDirectory(path)
                 ? new UnpackedPackage(release, path, List.of(hashes.h1(path)))
-                : add(release, List.of("zh:" + hashes.sha256(path)), _ -> path, _ -> {});
+                : add(release, new LocalZip(path, List.of("zh:" + hashes.sha256(path))), _ -> {});
     }
 
-    /** Returns the build that has one of the checksums, or else unpacks the archive. Runs that add a release take turns. */
-    UnpackedPackage add(ProviderRelease release, List<String> checksums, Archive archive, Consumer<String> progress)
-            throws IOException {
-        Optional<UnpackedPackage> cached = cached(release, checksums, archive);
+    /** Returns the build that has one of the archive's checksums, or else unpacks it. Runs that add a release take turns. */
+    UnpackedPackage add(ProviderRelease release, Archive archive, Consumer<String> progress) throws IOException {
+        Optional<UnpackedPackage> cached = cached(release, archive);
         if (cached.isPresent()) {
             return cached.get();
         }
@@ -97,16 +107,15 @@ final class PackageCache {
                     progress.accept("Waiting for another skep that is installing " + release + "...");
                     turn.lock();
                 }
-                cached = cached(release, checksums, archive);
+                cached = cached(release, archive);
                 return cached.isPresent() ? cached.get() : install(release, directory, archive);
             }
         }
     }
 
-    private Optional<UnpackedPackage> cached(ProviderRelease release, List<String> checksums, Archive archive)
-            throws IOException {
+    private Optional<UnpackedPackage> cached(ProviderRelease release, Archive archive) throws IOException {
         Optional<UnpackedPackage> cached = builds(release).stream()
-                .filter(build -> !checksums.isEmpty() && build.matches(checksums))
+                .filter(build -> build.hashes().stream().anyMatch(archive.checksums()::contains))
                 .findFirst();
         cached.ifPresent(archive::verify);
         return cached;
@@ -120,8 +129,18 @@ final class PackageCache {
             Path files = Files.createDirectories(work.resolve("new").resolve(FILES));
             Path zip = archive.obtain(work.resolve(release.zipName()));
             String zipDigest = hashes.sha256(zip);
+            List<String> expected = archive.checksums();
+            // A zip is not opened if its own checksum can already rule it out.
+            if (!expected.isEmpty()
+                    && expected.stream().noneMatch(sum -> sum.startsWith("h1:") || sum.equals("zh:" + zipDigest))) {
+                throw corrupt(release);
+            }
             String hash = unzip(release, zip, files);
-            archive.verify(new UnpackedPackage(release, files, List.of(hash, "zh:" + zipDigest)));
+            UnpackedPackage unpacked = new UnpackedPackage(release, files, List.of(hash, "zh:" + zipDigest));
+            if (!unpacked.matches(expected)) {
+                throw corrupt(release);
+            }
+            archive.verify(unpacked);
             Files.writeString(files.resolveSibling(HASH), hash);
             Path entry = directory.resolve(zipDigest);
             if (intact(release, entry).isEmpty()) {
@@ -132,6 +151,12 @@ final class PackageCache {
         } finally {
             LocalDirectory.deleteRecursively(work);
         }
+    }
+
+    private static UserError corrupt(ProviderRelease release) {
+        return new UserError(
+                "The download of provider " + release + " does not match its published checksum, and was discarded.",
+                NextStep.manual("Run `skep init` again. If the error persists, report it to the server's operator."));
     }
 
     /** Returns the {@code h1:} hash. All files become executable, because Java does not reveal their modes. */

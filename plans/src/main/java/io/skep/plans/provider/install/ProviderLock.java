@@ -1,5 +1,6 @@
 package io.skep.plans.provider.install;
 
+import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -13,8 +14,10 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.ValuePrinter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -93,7 +96,7 @@ final class ProviderLock {
     }
 
     /** Returns this lock with a block replaced, or added in the order of the addresses. */
-    ProviderLock with(Pin pin) {
+    private ProviderLock with(Pin pin) {
         Block replaced = blocks.get(pin.address());
         if (replaced != null) {
             return new ProviderLock(text.substring(0, replaced.range().start().offset())
@@ -107,8 +110,19 @@ final class ProviderLock {
                 .orElseGet(() -> (text.isBlank() ? HEADER : text).stripTrailing() + "\n\n" + pin.text() + "\n"));
     }
 
-    String text() {
-        return text;
+    /** Writes pins into the lock file as it is now, which keeps what was edited during a long download. */
+    static void update(Path directory, List<Pin> pins) {
+        ProviderLock lock = read(directory);
+        for (Pin pin : pins) {
+            lock = lock.with(pin);
+        }
+        Path file = directory.resolve(FILE);
+        try {
+            Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UserError("Cannot write " + FILE + ": " + UserFiles.reason(e) + ".", e);
+        }
+        SourceFileWriter.write(file, lock.text);
     }
 
     private static Pin pinOf(Block block) {

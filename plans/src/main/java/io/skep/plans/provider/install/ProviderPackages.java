@@ -39,8 +39,12 @@ public final class ProviderPackages {
                     : constraint
                             .newestOf(mirror.packages(source).keySet())
                             .or(() -> constraint.exact().filter(constraint::allows));
-            List<UnpackedPackage> builds =
-                    version.isPresent() ? builds(new ProviderRelease(source, version.get())) : List.of();
+            List<UnpackedPackage> builds = new ArrayList<>();
+            if (version.isPresent()) {
+                ProviderRelease release = new ProviderRelease(source, version.get());
+                builds.addAll(mirror.builds(release, cache));
+                builds.addAll(cache.builds(release));
+            }
             if (builds.isEmpty()) {
                 String wanted = version.map(String::valueOf).orElse(constraint.toString());
                 throw new UserError(
@@ -51,21 +55,11 @@ public final class ProviderPackages {
                     .filter(build -> build.matches(pin.map(Pin::hashes).orElse(List.of())))
                     .findFirst()
                     .orElseThrow(() -> new UserError(
-                            mismatch(builds.getFirst(), builds.getFirst().directory()), NextStep.skep("init")))
+                            builds.getFirst().mismatch(builds.getFirst().directory()), NextStep.skep("init")))
                     .runnable();
         } catch (IOException e) {
             throw failure("read", source, e);
         }
-    }
-
-    /** Returns the builds of a release: those of the mirror, and then those of the cache. */
-    private List<UnpackedPackage> builds(ProviderRelease release) throws IOException {
-        List<UnpackedPackage> builds = new ArrayList<>();
-        for (Path path : mirror.packages(release.source()).getOrDefault(release.version(), List.of())) {
-            builds.add(cache.open(release, path));
-        }
-        builds.addAll(cache.builds(release));
-        return builds;
     }
 
     static ProviderVersion lockedVersion(ProviderSource source, Pin pin, VersionConstraint constraint) {
@@ -77,11 +71,6 @@ public final class ProviderPackages {
                     NextStep.skep("init", "-upgrade"));
         }
         return pin.version();
-    }
-
-    static String mismatch(UnpackedPackage found, Object origin) {
-        return "Provider " + found.release() + " from " + origin + " matches none of the checksums in "
-                + ProviderLock.FILE + ". Its checksum is " + found.hashes().getFirst() + ".";
     }
 
     static UserError failure(String verb, ProviderSource source, IOException cause) {

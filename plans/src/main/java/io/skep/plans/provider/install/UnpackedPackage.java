@@ -1,5 +1,6 @@
 package io.skep.plans.provider.install;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +16,20 @@ import java.util.stream.Stream;
  */
 record UnpackedPackage(ProviderRelease release, Path directory, List<String> hashes) {
 
+    /** The way out of a {@link #mismatch}. */
+    static final NextStep TRUST =
+            NextStep.manual("The package has changed, or the lock file is for another build or platform."
+                    + " If you trust this package, add its checksum to the provider's hashes in " + ProviderLock.FILE
+                    + ".");
+
     /** Returns whether a list of checksums has one of this package's. As in Terraform, an empty list allows any package. */
     boolean matches(List<String> checksums) {
         return checksums.isEmpty() || hashes.stream().anyMatch(checksums::contains);
+    }
+
+    String mismatch(Object origin) {
+        return "Provider " + release + " from " + origin + " matches none of the checksums in " + ProviderLock.FILE
+                + ". Its checksum is " + hashes.getFirst() + ".";
     }
 
     /** Finds the executable by its name, as Terraform does. */

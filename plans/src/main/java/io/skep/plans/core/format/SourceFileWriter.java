@@ -1,6 +1,5 @@
-package io.skep.plans.files;
+package io.skep.plans.core.format;
 
-import io.skep.plans.core.format.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
