@@ -1,6 +1,7 @@
 package io.skep.cli;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
 import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
@@ -50,6 +51,8 @@ public final class CommandLines {
         } catch (Error e) {
             // picocli passes only exceptions to the handler, not errors.
             return ExceptionHandler.reportBug(e, err);
+        } finally {
+            skep.<SkepCommand>getCommand().stopProviders();
         }
     }
 

@@ -169,12 +169,12 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     }
 
     /**
-     * Returns the block's dependencies on other hosts. Other dependencies are dropped, because the machine need not
+     * Returns the block's dependencies on other hosts and on providers' resources. Other dependencies are dropped, because the machine need not
      * wait for the engine's archives or the node's settings.
      */
     private static SortedSet<Address> hostDependencies(EvaluatedBlock block) {
         TreeSet<Address> hosts = new TreeSet<>(block.dependencies());
-        hosts.removeIf(dependency -> !dependency.kind().equals(KIND));
+        hosts.removeIf(dependency -> !dependency.kind().equals(KIND) && !Kinds.isFromProvider(dependency.kind()));
         return hosts;
     }
 

@@ -19,6 +19,9 @@ public final class BundledServices implements BackendServices {
     /** The services of the installation that this process runs from. */
     public static final BundledServices INSTALLED = new BundledServices(Installation.resolve("drivers"));
 
+    /** The libraries beside the class path, such as those that talk to Terraform's providers. */
+    public static final BundledServices LIBRARIES = new BundledServices(Installation.resolve("lib"));
+
     private final Optional<Path> driversDirectory;
     private final Map<Class<?>, Object> loaded = new ConcurrentHashMap<>();
 
@@ -32,7 +35,10 @@ public final class BundledServices implements BackendServices {
     }
 
     private <T> T find(String module, Class<T> service) {
-        String need = "The state backend needs the libraries of the driver \"" + module + "\"";
+        String need = (module.equals("providers")
+                        ? "Providers need the libraries \""
+                        : "The state backend needs the libraries of the driver \"")
+                + module + "\"";
         Path jars = driversDirectory
                 .orElseThrow(() -> new UserError(need + ", which ship with an installed skep."
                         + " Set the system property skep.installation to the directory of one."))

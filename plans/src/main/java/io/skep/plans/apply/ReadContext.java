@@ -31,6 +31,11 @@ public interface ReadContext {
     /** Tells the user why a read is taking long. The line must not contain secrets. */
     default void progress(String line) {}
 
+    /** Returns something that lasts for the whole run, such as its providers. */
+    default <T> T service(Class<T> type) {
+        throw new IllegalStateException("this context has no " + type.getSimpleName());
+    }
+
     /** Returns the current time. */
     Instant now();
 

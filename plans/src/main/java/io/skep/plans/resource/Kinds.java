@@ -1,5 +1,7 @@
 package io.skep.plans.resource;
 
+import java.util.Set;
+
 /**
  * The kinds that modules refer to across their borders, as addresses and stored files name them. A kind that only its own
  * module knows keeps its name beside its type.
@@ -26,5 +28,35 @@ public final class Kinds {
     public static final String SERVICE = "service";
     public static final String JOB_TIMERS = "job_timers";
 
+    /** The user data and keys of a machine that a provider creates. */
+    public static final String CLOUD_INIT = "cloud_init";
+
+    /** A provider configuration, named {@code aws} or {@code aws.ALIAS}. */
+    public static final String PROVIDER = "provider";
+
+    /** A data source, named {@code TYPE.NAME}. */
+    public static final String DATA = "data";
+
+    /** The one resource type that serves all kinds for which {@link #isProviderResource} holds. No address has it. */
+    public static final String RESOURCE = "resource";
+
+    private static final Set<String> OWN_WITH_UNDERSCORE =
+            Set.of(LEGACY_SWARM, JOB_TIMERS, CLOUD_INIT, "config_network", "firewall_member", "node_images");
+
     private Kinds() {}
+
+    /** Returns whether a kind is a provider's resource type, whose name is the provider's, an underscore and more. */
+    public static boolean isProviderResource(String kind) {
+        return kind.indexOf('_') > 0 && !OWN_WITH_UNDERSCORE.contains(kind);
+    }
+
+    /** Returns whether a kind is a provider's resource, data source or configuration. */
+    public static boolean isFromProvider(String kind) {
+        return isPassive(kind) || isProviderResource(kind);
+    }
+
+    /** Returns whether a kind stands for nothing that skep creates. It enters and leaves the state without a change. */
+    public static boolean isPassive(String kind) {
+        return kind.equals(PROVIDER) || kind.equals(DATA);
+    }
 }

@@ -326,7 +326,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 () -> UUID.randomUUID().toString(),
                 options.parallelism(),
                 options.lock().timeout(),
-                skep.context().redactor());
+                skep.context().redactor(),
+                skep.providers());
     }
 
     /** Runs an action under one state lock, which the operations that it starts then share. */
@@ -437,6 +438,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public void close() {
         skep.setLiveDisplay(Optional.empty());
         connections.close();
+        skep.stopProviders();
         GeneratedKeys.keepOutOfGit(dataDirectory());
     }
 }

@@ -30,6 +30,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hook.HookBlock;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.HooksBeforeUse;
+import io.skep.plans.provider.ProviderType;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.CheckContainerStart;
@@ -46,6 +48,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -57,12 +60,14 @@ import java.util.stream.Stream;
  * @param blocks all top-level block types of a topology; those of {@link Declared} types are added
  * @param rules the ordering rules, in the order in which they are applied
  * @param connectionFactory creates the host connections of one run from the data directory and the clock
+ * @param providers what stands in for the installed providers, in a simulation
  */
 public record Components(
         List<ResourceType> resourceTypes,
         List<BlockType> blocks,
         List<OrderRule> rules,
-        BiFunction<Path, Pace, HostConnections> connectionFactory) {
+        BiFunction<Path, Pace, HostConnections> connectionFactory,
+        Optional<Providers> providers) {
     public Components {
         resourceTypes = List.copyOf(resourceTypes);
         Stream<BlockType> declared =
@@ -71,11 +76,26 @@ public record Components(
         rules = List.copyOf(rules);
     }
 
+    /** Creates components that run the installed providers. */
+    public Components(
+            List<ResourceType> resourceTypes,
+            List<BlockType> blocks,
+            List<OrderRule> rules,
+            BiFunction<Path, Pace, HostConnections> connectionFactory) {
+        this(resourceTypes, blocks, rules, connectionFactory, Optional.empty());
+    }
+
+    /** Returns a copy that uses these providers, and starts none. */
+    public Components with(Providers others) {
+        return new Components(resourceTypes, blocks, rules, connectionFactory, Optional.of(others));
+    }
+
     /** Returns the components for a real run. */
     public static Components real() {
         List<ResourceType> types = new ArrayList<>();
         types.add(new ExpiryType());
         types.add(new HookType());
+        types.addAll(ProviderType.all());
         types.add(new HostType(NodeIdentity::isStoredNode));
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node)), InstallBuildx::before));
@@ -102,7 +122,7 @@ public record Components(
     public Components with(ResourceType type) {
         List<ResourceType> types =
                 Stream.concat(resourceTypes.stream(), Stream.of(type)).toList();
-        return new Components(types, blocks, rules, connectionFactory);
+        return new Components(types, blocks, rules, connectionFactory, providers);
     }
 
     /** Opens the host connections of one run. */
@@ -126,7 +146,7 @@ public record Components(
         List<BlockType> simulated = blocks.stream()
                 .map(block -> block instanceof HostBlock ? new HostBlock(true) : block)
                 .toList();
-        return new Components(resourceTypes, simulated, rules, (_, _) -> new SimulatedConnections(fleet));
+        return new Components(resourceTypes, simulated, rules, (_, _) -> new SimulatedConnections(fleet), providers);
     }
 
     /**

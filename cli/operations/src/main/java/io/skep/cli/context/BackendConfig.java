@@ -67,6 +67,7 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
 
     /** Creates the state store for this backend. */
     public BackendStateStore store() {
+        skep.setStateEncrypted(encryption.isEnabled());
         BackendStateStore store = skep.context()
                 .components()
                 .get()

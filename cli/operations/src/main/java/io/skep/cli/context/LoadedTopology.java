@@ -59,7 +59,8 @@ public record LoadedTopology(
     /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
         Diagnostics problems = new Diagnostics();
-        TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems);
+        TopologyReader reader = new TopologyReader(components.blocks(), skep.environment(), problems)
+                .withProviders(skep.providerCatalog());
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
                 .map(declared -> components.withDerivedConfiguration(declared, problems))

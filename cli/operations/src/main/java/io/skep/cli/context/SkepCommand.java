@@ -2,9 +2,15 @@ package io.skep.cli.context;
 
 import static io.skep.plans.remote.Command.quoteAll;
 
+import io.skep.drivers.registry.BundledServices;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.provider.InstalledProviders;
+import io.skep.plans.provider.ProviderBlocks;
+import io.skep.plans.provider.protocol.ProviderLauncher;
+import io.skep.plans.provider.protocol.Providers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +26,8 @@ public abstract class SkepCommand {
     private final Advice advice = new Advice(this);
 
     private volatile boolean changed;
+    private volatile boolean stateEncrypted;
+    private Optional<Providers> providers = Optional.empty();
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -129,6 +137,37 @@ public abstract class SkepCommand {
     /** Returns the backend and the encryption keys of the current workspace. */
     public BackendConfig backend() {
         return BackendConfig.current(this, List.of());
+    }
+
+    /** Returns the topology's providers. Closing them stops their processes. */
+    public synchronized Providers providers() {
+        if (providers.isEmpty()) {
+            providers = Optional.of(context.components()
+                    .get()
+                    .providers()
+                    .orElseGet(() -> new InstalledProviders(
+                            directory(),
+                            context.environment(),
+                            () -> BundledServices.LIBRARIES.load("providers", ProviderLauncher.class),
+                            context.redactor(),
+                            () -> stateEncrypted,
+                            this::reportProgress)));
+        }
+        return providers.get();
+    }
+
+    public ProviderCatalog providerCatalog() {
+        return new ProviderBlocks(providers());
+    }
+
+    /** Stops the providers that this command has started. */
+    public synchronized void stopProviders() {
+        providers.ifPresent(Providers::close);
+    }
+
+    /** Records whether the state is encrypted. Until then, no provider may store a secret. */
+    void setStateEncrypted(boolean encrypted) {
+        stateEncrypted = encrypted;
     }
 
     /** Returns the command prefix that runs skep in the same directory, such as {@code ./skep -chdir=shop}. */

@@ -5,12 +5,16 @@ import io.skep.drivers.host.MissingKeyCheck;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.DecoratedStore;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +86,25 @@ public final class StateLocalizer {
     }
 
     private State localize(State state) {
-        State localized = HostPaths.localize(state, configuredSpecs);
+        State localized = withConfiguredProviders(HostPaths.localize(state, configuredSpecs));
         lastLoadedState = Optional.of(localized);
         return localized;
+    }
+
+    /** A destroy or a status reads only the state, but must reach a provider as the topology says now. */
+    private State withConfiguredProviders(State state) {
+        State result = state;
+        for (ResourceState stored : state.resources()
+                .subMap(Address.lowerBound(Kinds.PROVIDER), Address.upperBound(Kinds.PROVIDER))
+                .values()) {
+            Entries spec = configuredSpecs.get(stored.address());
+            if (spec != null
+                    && OpaqueValues.origins(List.of(spec)).isEmpty()
+                    && (!StoredSecret.isIn(spec) || StoredSecret.isIn(stored.spec()))) {
+                result = result.with(
+                        ResourceState.settled(stored.address(), spec, stored.outputs(), stored.dependencies()));
+            }
+        }
+        return result;
     }
 }

@@ -15,6 +15,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -94,7 +95,8 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
                 copy.lineageGenerator(),
                 1,
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
         this.restarted = plan.changes().stream()
                 .filter(change -> EngineOutage.describe(change).isPresent())
                 .map(Change::address)

@@ -22,6 +22,7 @@ import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -161,7 +162,8 @@ public final class ClusterCopy implements AutoCloseable {
                 ownership::lineage,
                 simulated ? 1 : real.parallelism(),
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
     }
 
     /** Removes the copy. It needs neither the copy's state nor a working swarm, so it also works after any failure. */

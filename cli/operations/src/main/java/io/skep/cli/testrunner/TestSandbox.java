@@ -13,6 +13,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.provider.protocol.Providers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +96,8 @@ final class TestSandbox implements AutoCloseable {
                 lineage::toString,
                 1,
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
     }
 
     /** Returns the current state. */

@@ -33,6 +33,7 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
@@ -392,7 +393,8 @@ public final class SimulationHarness implements AutoCloseable {
                 () -> LINEAGE,
                 1,
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
     }
 
     private void onEvent(Event event) {

@@ -220,6 +220,7 @@ public final class ApplyOperation {
         private void recordEnd(JournalWriter writer, PlanExecutor.ExecutionResult result) {
             List<JournalEntry> last =
                     new ArrayList<>(isComplete(result) ? entries.outputEntries(writer.state()) : List.of());
+            last.addAll(entries.passiveEntries(writer.state(), json));
             last.add(new JournalEntry.Closed(
                     isComplete(result) ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));
             writer.append(last);

@@ -22,6 +22,11 @@ interface DelegatingApplyContext extends ApplyContext {
     RefreshView view();
 
     @Override
+    default <T> T service(Class<T> type) {
+        return view().service(type);
+    }
+
+    @Override
     default Instant now() {
         return view().now();
     }

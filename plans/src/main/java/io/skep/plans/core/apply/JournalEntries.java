@@ -15,6 +15,7 @@ import io.skep.plans.core.state.Intent;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -105,6 +106,7 @@ final class JournalEntries {
         for (Resource desired : plan.desired().values()) {
             ResourceState stored = state.resources().get(desired.address());
             if (stored != null
+                    && !Kinds.isPassive(desired.address().kind())
                     && observed.get(desired.address()) instanceof Observed.Present
                     && changes.get(desired.address()) instanceof Change.NoOp) {
                 ResourceState current = finalState(desired);
@@ -113,6 +115,34 @@ final class JournalEntries {
                 }
             }
         }
+        entries.addAll(passiveEntries(state, json));
+        return entries;
+    }
+
+    /**
+     * Returns the entries by which the state follows the topology's provider configurations and data sources. One that is no
+     * longer declared stays for as long as another resource needs it.
+     */
+    List<JournalEntry> passiveEntries(State state, StoredJson json) {
+        List<JournalEntry> entries = new ArrayList<>();
+        Set<Address> dropped = new TreeSet<>();
+        for (Change change : plan.changes()) {
+            Address address = change.address();
+            if (!Kinds.isPassive(address.kind()) || !(change instanceof Change.NoOp)) {
+                continue;
+            }
+            Resource desired = plan.desired().get(address);
+            Optional<String> stored = state.resource(address).map(json::toJson);
+            if (desired == null) {
+                stored.ifPresent(_ -> dropped.add(address));
+            } else if (!stored.equals(Optional.of(json.toJson(finalState(desired))))) {
+                entries.add(new JournalEntry.Settled(finalState(desired)));
+            }
+        }
+        state.resources().values().stream()
+                .filter(resource -> !Kinds.isPassive(resource.address().kind()))
+                .forEach(resource -> dropped.removeAll(resource.dependencies()));
+        dropped.forEach(address -> entries.add(new JournalEntry.Gone(address)));
         return entries;
     }
 

@@ -18,6 +18,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -158,7 +159,13 @@ public final class RecoverOperation {
         State result = state;
         for (Resource desired : topology.resources().values()) {
             Address address = desired.address();
-            if (state.resource(address).isPresent() && !adopted.contains(address)) {
+            if ((state.resource(address).isPresent() && !adopted.contains(address))
+                    || Kinds.isPassive(address.kind())) {
+                continue;
+            }
+            if (Kinds.isProviderResource(address.kind())) {
+                findings.add(address
+                        + " cannot be searched for. If it exists, import it, or the next apply will create another.");
                 continue;
             }
             switch (observedState(refresh, address)) {

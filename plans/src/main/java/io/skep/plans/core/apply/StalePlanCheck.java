@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
@@ -117,6 +118,10 @@ final class StalePlanCheck {
             return false;
         }
         Entries storedOutputs = stored.outputs();
+        if (types.of(stored.address()) instanceof Deciding) {
+            return ObservedFingerprint.of(observed, digests)
+                    .equals(ObservedFingerprint.of(new Observed.Present(values, storedOutputs), digests));
+        }
         boolean sameOutputs = outputs.entries().keySet().stream()
                 .filter(name -> storedOutputs.entries().containsKey(name))
                 .allMatch(name -> outputs.get(name).equals(storedOutputs.get(name)));

@@ -1,8 +1,10 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.PartialResultException;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.Step;
@@ -104,8 +106,9 @@ final class StepRunner {
                 conditions.checkPreconditions(planned.step().address());
             }
             begin(planned);
-            Entries outputs = revealed.redact(runWithRetries(planned));
-            finish(planned, outputs, start);
+            Entries outputs = runWithRetries(planned);
+            // A provider's outputs have their own marks, and a placeholder in one would reach its dependents.
+            finish(planned, Deciding.hasObject(outputs) ? outputs : revealed.redact(outputs), start);
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
                 conditions.checkPostconditions(planned.step().address());
             }
@@ -197,8 +200,12 @@ final class StepRunner {
     private StepOutcome recordFailure(PlannedStep planned, String reason, Instant start, Exception cause) {
         String error = redactor.redact(reason);
         try {
+            Address address = planned.step().address();
+            JournalEntry failed = new JournalEntry.Failed(planned.id(), address, error);
             journal.append(
-                    List.of(new JournalEntry.Failed(planned.id(), planned.step().address(), error)));
+                    cause instanceof PartialResultException partial
+                            ? List.of(new JournalEntry.Done(planned.id(), address, partial.outputs()), failed)
+                            : List.of(failed));
         } catch (JournalWriter.WriteException journalFailure) {
             return new StepOutcome.JournalFailed(planned, causeOf(journalFailure));
         }

@@ -78,6 +78,14 @@ public interface BlockType {
         return false;
     }
 
+    /**
+     * Returns whether a provider defines the block. Then a reference to it has only its outputs, any attribute may be sensitive, and
+     * {@code ignore_changes} may index lists.
+     */
+    default boolean isFromProvider() {
+        return false;
+    }
+
     /** Returns the value of {@code name} in a reference to a block that sets none. */
     default String defaultName(Address address) {
         return address.dashedName();

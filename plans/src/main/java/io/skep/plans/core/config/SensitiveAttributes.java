@@ -29,7 +29,10 @@ public final class SensitiveAttributes {
     /** Returns the resources of a block, and reports the attributes that cannot be sensitive. */
     public static List<Resource> resources(BlockType type, EvaluatedBlock block) {
         List<Resource> resources = type.resources(block);
-        if (resources.isEmpty() || block.diagnostics().hasErrors() || !OpaqueValues.containsSecret(block.body())) {
+        if (resources.isEmpty()
+                || type.isFromProvider()
+                || block.diagnostics().hasErrors()
+                || !OpaqueValues.containsSecret(block.body())) {
             return resources;
         }
         SensitiveAttributes check = new SensitiveAttributes(block);

@@ -1,10 +1,13 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -26,7 +29,9 @@ public final class Drift {
     public static List<Change> detect(PlanInputs inputs, SortedSet<Address> selected) {
         List<Change> drift = new ArrayList<>();
         for (ResourceState stored : inputs.state().resources().values()) {
-            if (!stored.isPending() && selected.contains(stored.address())) {
+            if (!stored.isPending()
+                    && !Kinds.isPassive(stored.address().kind())
+                    && selected.contains(stored.address())) {
                 drift.addAll(detectForResource(inputs, stored));
             }
         }
@@ -63,9 +68,11 @@ public final class Drift {
         Address address = stored.address();
         Entries spec = stored.spec();
         return switch (inputs.observed(address)) {
-            case Observed.Present(Entries values, var _) -> {
-                List<Difference> differences =
-                        inputs.differ().differences(inputs.types().of(address).schema(), spec, spec, values).stream()
+            case Observed.Present(Entries values, Entries outputs) -> {
+                ResourceType type = inputs.types().of(address);
+                List<Difference> differences = type instanceof Deciding deciding
+                        ? deciding.drift(stored.outputs(), outputs)
+                        : inputs.differ().differences(type.schema(), spec, spec, values).stream()
                                 .map(difference -> reverse(difference))
                                 .toList();
                 yield differences.isEmpty()

@@ -3,7 +3,9 @@ package io.skep.plans.core.diff;
 import io.skep.plans.core.format.CanonicalText;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import java.nio.charset.StandardCharsets;
 
 /** Computes a hash that shows whether two refreshes observed the same state. */
@@ -20,6 +22,8 @@ public final class ObservedFingerprint {
      */
     public static String of(Observed observed, SecretDigest digests) {
         return switch (observed) {
+            case Observed.Present(var _, var outputs)
+            when outputs.get(Deciding.OBJECT) instanceof Value.Masked object -> hash("object\n" + object.digest());
             case Observed.Present(var values, var outputs) ->
                 hash("present\n" + CanonicalText.withMaskedSecrets(values, digests) + "\n"
                         + CanonicalText.withMaskedSecrets(outputs, digests));

@@ -2,6 +2,7 @@ package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
@@ -10,7 +11,7 @@ public sealed interface Change {
 
     Address address();
 
-    /** Returns the symbol shown in plan output: one of {@code + ~ - -/+ +/- .} or a space. */
+    /** Returns the symbol shown in plan output: one of {@code + ~ - -/+ +/- . <=} or a space. */
     String symbol();
 
     /** Leaves the resource unchanged. */
@@ -23,12 +24,12 @@ public sealed interface Change {
 
     /**
      * Creates the resource. {@code resumed} is true if the resource already exists and only needs to be completed,
-     * because an earlier run was interrupted or it was set up without skep.
+     * because an earlier run was interrupted or it was set up without skep. For a data source, this is a read during apply.
      */
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
         public String symbol() {
-            return "+";
+            return address.is(Kinds.DATA) ? "<=" : "+";
         }
     }
 
@@ -53,7 +54,9 @@ public sealed interface Change {
         /** The user requested the replacement. */
         REQUESTED,
         /** Something listed in {@code replace_triggered_by} changes. */
-        TRIGGERED
+        TRIGGERED,
+        /** Its creation failed, and left an object behind. */
+        TAINTED
     }
 
     /**

@@ -27,6 +27,6 @@ public record DeposedStep(Address address, Step step) implements Step {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, UserError, InterruptedException {
-        return step.run(context);
+        return step.runDeposed(context, address);
     }
 }

@@ -3,6 +3,7 @@ package io.skep.plans.core.model;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -46,6 +47,11 @@ public interface PlanContext {
 
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
+
+    /** Returns the steps of a {@link Deciding.Decision}. */
+    default List<Step> decidedSteps(Address address) {
+        return List.of();
+    }
 
     /** Returns whether the state has a resource, even one that no longer exists. */
     default boolean isStored(Address address) {

@@ -3,6 +3,7 @@ package io.skep.plans.core.model;
 import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -45,7 +46,8 @@ public final class ResourceTypes {
 
     /** Returns the type for a kind, if there is one. */
     public Optional<ResourceType> find(String kind) {
-        return Optional.ofNullable(byKind.get(kind));
+        return Optional.ofNullable(byKind.get(kind))
+                .or(() -> Optional.ofNullable(byKind.get(Kinds.RESOURCE)).filter(_ -> Kinds.isProviderResource(kind)));
     }
 
     /** Returns the heading under which a plan lists a resource. */

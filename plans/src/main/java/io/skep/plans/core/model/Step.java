@@ -34,6 +34,11 @@ public interface Step {
      */
     Entries run(ApplyContext context) throws RemoteException, UserError, InterruptedException;
 
+    /** Performs the operation on a deposed instance, whose outputs are stored under another address. */
+    default Entries runDeposed(ApplyContext context, Address storedAs) throws RemoteException, InterruptedException {
+        return run(context);
+    }
+
     /**
      * Returns whether this step takes something out of service. No disruptive step starts once any step of the apply
      * has failed.

@@ -7,6 +7,9 @@ import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
@@ -20,12 +23,14 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,7 +73,10 @@ final class ChangePlanner {
     private final DeferredValues deferredValues;
     private final Map<Address, Entries> plannedOutputs = new HashMap<>();
 
-    ChangePlanner(PlanInputs inputs) {
+    private final Decisions decisions;
+
+    ChangePlanner(PlanInputs inputs, Decisions decisions) {
+        this.decisions = decisions;
         this.inputs = inputs;
         this.forcedReplacements =
                 AddressMatcher.match(inputs.options().replaces(), "replace", inputs.addresses(), new Diagnostics());
@@ -78,31 +86,85 @@ final class ChangePlanner {
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
     void plan(List<Address> order) {
         for (Address address : order) {
-            inputs.desired(address).ifPresent(resource -> {
-                Entries spec = applyIgnoreChanges(address, resolveSpec(resource));
-                specs.put(address, spec);
-                Change change = inputs.importId(address).isPresent()
-                        ? planImport(address, spec, resource)
-                        : planDesired(address, spec, resource);
-                changes.put(address, change);
-                if (!(change instanceof Change.NoOp)) {
-                    Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
-                    plannedOutputs.put(
-                            address,
-                            Diffing.of(inputs.types().of(address))
-                                    .plannedOutputs(
-                                            change, observed, inputs.state().lineage()));
-                }
-                checkLifecycle(address, change);
-            });
+            inputs.desired(address)
+                    .filter(resource -> !decisions.postpones(resource))
+                    .ifPresent(resource -> {
+                        if (inputs.types().of(address) instanceof Deciding
+                                && (inputs.importId(address).isEmpty()
+                                        || inputs.observed(address) instanceof Observed.Present)) {
+                            planDecided(resource);
+                            return;
+                        }
+                        Entries spec = applyIgnoreChanges(address, resolveSpec(resource));
+                        specs.put(address, spec);
+                        Change change = inputs.importId(address).isPresent()
+                                ? planImport(address, spec, resource)
+                                : planDesired(address, spec, resource);
+                        changes.put(address, change);
+                        if (!(change instanceof Change.NoOp)) {
+                            Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
+                            plannedOutputs.put(
+                                    address,
+                                    Diffing.of(inputs.types().of(address))
+                                            .plannedOutputs(
+                                                    change,
+                                                    observed,
+                                                    inputs.state().lineage()));
+                        }
+                        checkLifecycle(address, change);
+                    });
         }
         inputs.state().resources().forEach((address, stored) -> {
             if (inputs.desired(address).isEmpty()) {
-                Change change = planRemoval(address, stored);
+                Change proposed =
+                        Kinds.isPassive(address.kind()) ? new Change.NoOp(address) : planRemoval(address, stored);
+                Change change = inputs.types().of(address) instanceof Deciding && !Kinds.isPassive(address.kind())
+                        ? decisions
+                                .get(proposed, () -> question(address, Optional.of(proposed)))
+                                .change()
+                        : proposed;
                 changes.put(address, change);
                 checkLifecycle(address, change);
             }
         });
+    }
+
+    private void planDecided(Resource resource) {
+        Address address = resource.address();
+        Entries spec = resolveSpec(resource);
+        specs.put(address, spec);
+        Change assumed =
+                address.is(Kinds.PROVIDER) ? new Change.NoOp(address) : new Change.Create(address, spec, false);
+        Decision decision = decisions.get(assumed, () -> question(address, Optional.empty()));
+        changes.put(address, decision.change());
+        plannedOutputs.put(address, decision.outputs());
+        if (decision.change() instanceof Change.Replace replace && !replace.createBeforeDestroy()) {
+            markRecreated(address);
+        }
+        checkLifecycle(address, decision.change());
+    }
+
+    private Question question(Address address, Optional<Change> removal) {
+        Lifecycle lifecycle = inputs.directives().lifecycle(address);
+        boolean dependencyChanges = inputs.desired(address).stream()
+                .flatMap(resource -> resource.dependencies().stream())
+                .anyMatch(dependency ->
+                        changes.containsKey(dependency) && !(changes.get(dependency) instanceof Change.NoOp));
+        return new Question(
+                address,
+                inputs.desired(address),
+                specs.getOrDefault(address, Entries.NONE),
+                Collections.unmodifiableMap(specs),
+                inputs.stored(address),
+                inputs.observed(address),
+                lifecycle,
+                requestedReplacement(address, lifecycle),
+                dependencyChanges,
+                removal);
+    }
+
+    Decisions decisions() {
+        return decisions;
     }
 
     private Entries resolveSpec(Resource resource) {

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -28,11 +29,17 @@ final class DefaultPlanContext implements PlanContext {
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
     private final List<Record> surveys;
+    private final Decisions decisions;
     /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
 
     DefaultPlanContext(
-            PlanInputs inputs, Map<Address, Entries> specs, SortedMap<Address, Change> changes, List<Record> surveys) {
+            PlanInputs inputs,
+            Map<Address, Entries> specs,
+            SortedMap<Address, Change> changes,
+            List<Record> surveys,
+            Decisions decisions) {
+        this.decisions = decisions;
         this.surveys = surveys;
         this.inputs = inputs;
         this.specs = specs;
@@ -97,6 +104,11 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public Change change(Address address) {
         return changes.getOrDefault(address, new Change.NoOp(address));
+    }
+
+    @Override
+    public List<Step> decidedSteps(Address address) {
+        return decisions.steps(address);
     }
 
     @Override

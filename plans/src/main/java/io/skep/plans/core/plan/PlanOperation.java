@@ -1,9 +1,13 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
@@ -14,9 +18,12 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -47,15 +54,50 @@ public final class PlanOperation {
             State state = loadOrInitializeState(topology);
             RefreshSnapshot refresh = refresh(topology, state, options);
             onRefresh.accept(refresh);
-            PlanResult result = plan(topology, state, refresh, options, refresh.surveys());
+            Map<Address, Decision> decisions = decide(topology, state, refresh, options);
+            PlanResult result = plan(topology, state, refresh, options, refresh.surveys(), decisions);
             List<Record> surveys = new ArrayList<>(refresh.surveys());
             if (options.refresh() && result.plan().isPresent()) {
                 surveys.addAll(surveyChanges(result.plan().get(), state, refresh));
             }
             return surveys.size() == refresh.surveys().size()
                     ? result
-                    : plan(topology, state, refresh, options, surveys);
+                    : plan(topology, state, refresh, options, surveys, decisions);
         }
+    }
+
+    /** Asks the planner's questions, all that are open at once, until none is left. */
+    private Map<Address, Decision> decide(Topology topology, State state, RefreshSnapshot refresh, PlanOptions options)
+            throws InterruptedException {
+        Map<Address, Decision> decisions = new HashMap<>();
+        if (refresh.observed().keySet().stream().noneMatch(address -> Kinds.isFromProvider(address.kind()))) {
+            return decisions;
+        }
+        ReadContext view = new Refresher(context).readContext(state, refresh);
+        List<Question> questions;
+        do {
+            questions =
+                    planner(state).questions(pinned(topology, refresh), state, refresh.observed(), options, decisions);
+            FanOut.map(
+                            questions,
+                            context.parallelism(),
+                            question -> ((Deciding) context.types().of(question.address())).decide(view, question))
+                    .forEach(decision -> decisions.put(decision.change().address(), decision));
+        } while (!questions.isEmpty());
+        return decisions;
+    }
+
+    private Planner planner(State state) {
+        return new Planner(context.types(), context.rules(), context.resolver(), new SecretDigest(state.lineage()));
+    }
+
+    private static Topology pinned(Topology topology, RefreshSnapshot refresh) {
+        TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
+        refresh.pinned()
+                .forEach((address, pinned) -> desired.computeIfPresent(
+                        address,
+                        (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides()))));
+        return topology.with(desired);
     }
 
     private List<Record> surveyChanges(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
@@ -97,17 +139,16 @@ public final class PlanOperation {
     }
 
     private PlanResult plan(
-            Topology topology, State state, RefreshSnapshot refresh, PlanOptions options, List<Record> surveys) {
-        SecretDigest digests = new SecretDigest(state.lineage());
-        TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
+            Topology topology,
+            State state,
+            RefreshSnapshot refresh,
+            PlanOptions options,
+            List<Record> surveys,
+            Map<Address, Decision> decisions) {
         TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();
-        refresh.pinned().forEach((address, pinned) -> {
-            desired.computeIfPresent(
-                    address, (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides())));
-            diagnostics.put(address, pinned.diagnostics());
-        });
-        PlanResult result = new Planner(context.types(), context.rules(), context.resolver(), digests)
-                .plan(topology.with(desired), state, refresh.observed(), options, diagnostics, surveys);
+        refresh.pinned().forEach((address, pinned) -> diagnostics.put(address, pinned.diagnostics()));
+        PlanResult result = planner(state)
+                .plan(pinned(topology, refresh), state, refresh.observed(), options, diagnostics, surveys, decisions);
         return new PlanResult(
                 result.plan().map(plan -> plan.withWarningTexts(context.redactor()::redactOwn)),
                 result.diagnostics(),

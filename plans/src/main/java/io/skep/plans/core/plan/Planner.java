@@ -8,6 +8,8 @@ import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.DependencyOrder;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
@@ -20,12 +22,15 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -54,7 +59,40 @@ public final class Planner {
 
     /** Computes the changes, then their steps, then the order of the steps. */
     public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> observed, PlanOptions options) {
-        return plan(topology, state, observed, options, new TreeMap<>(), List.of());
+        return plan(topology, state, observed, options, new TreeMap<>(), List.of(), Map.of());
+    }
+
+    /** Returns the questions that can be asked, given the decisions so far. The plan can be made once there are none. */
+    List<Question> questions(
+            Topology topology,
+            State state,
+            SortedMap<Address, Observed> observed,
+            PlanOptions options,
+            Map<Address, Decision> decisions) {
+        PlanInputs inputs = inputs(topology, MovedResources.of(topology, state, types), observed, options);
+        DependencyOrder order = DependencyOrder.of(inputs.desiredDependencies());
+        Decisions known = new Decisions(decisions, true);
+        if (options.mode() != PlanOptions.Mode.REFRESH_ONLY && order.cycle().isEmpty()) {
+            new ChangePlanner(inputs, known).plan(order.order());
+        }
+        return known.questions();
+    }
+
+    private PlanInputs inputs(
+            Topology topology, MovedResources moves, SortedMap<Address, Observed> observed, PlanOptions options) {
+        SortedMap<Address, Resource> desired =
+                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
+                        ? topology.resources()
+                        : new TreeMap<>();
+        return new PlanInputs(
+                desired,
+                moves.state(),
+                new HashMap<>(observed),
+                types,
+                new Differ(digests),
+                resolver,
+                options,
+                topology.directives());
     }
 
     /** Computes the plan and includes the diagnostics that the refresh produced for the selected resources. */
@@ -64,33 +102,28 @@ public final class Planner {
             SortedMap<Address, Observed> observed,
             PlanOptions options,
             SortedMap<Address, List<Diagnostic>> refreshDiagnostics,
-            List<Record> surveys) {
+            List<Record> surveys,
+            Map<Address, Decision> decisions) {
         Diagnostics diagnostics = new Diagnostics();
         validate(topology, options).forEach(diagnostics::add);
         MovedResources moves = MovedResources.of(topology, state, types);
         moves.diagnostics().forEach(diagnostics::add);
-        SortedMap<Address, Resource> desired =
-                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
-                        ? topology.resources()
-                        : new TreeMap<>();
-        PlanInputs initialInputs = new PlanInputs(
-                desired,
-                moves.state(),
-                new HashMap<>(observed),
-                types,
-                new Differ(digests),
-                resolver,
-                options,
-                topology.directives());
+        PlanInputs initialInputs = inputs(topology, moves, observed, options);
         DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
-        dependencyOrder.cycle().ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, desired)));
-        ChangePlanner changePlanner = new ChangePlanner(initialInputs);
+        dependencyOrder
+                .cycle()
+                .ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, initialInputs.desired())));
+        ChangePlanner changePlanner = new ChangePlanner(initialInputs, new Decisions(decisions, false));
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
             changePlanner.plan(dependencyOrder.order());
         }
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
         SortedSet<Address> selected = TargetSelection.select(inputs, changePlanner.changes(), diagnostics);
         filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
+        selected.stream()
+                .filter(decisions::containsKey)
+                .flatMap(address -> Objects.requireNonNull(decisions.get(address)).diagnostics().stream())
+                .forEach(diagnostics::add);
         filter(refreshDiagnostics, selected)
                 .values()
                 .forEach(resourceDiagnostics -> resourceDiagnostics.forEach(diagnostics::add));
@@ -116,7 +149,8 @@ public final class Planner {
             SortedMap<Address, List<Diagnostic>> failedConditions) {
         PlanOptions options = inputs.options();
         SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
-        DefaultPlanContext context = new DefaultPlanContext(inputs, changePlanner.specs(), selectedChanges, surveys);
+        DefaultPlanContext context = new DefaultPlanContext(
+                inputs, changePlanner.specs(), selectedChanges, surveys, changePlanner.decisions());
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
@@ -299,8 +333,11 @@ public final class Planner {
 
     private SortedMap<Address, String> fingerprints(PlanInputs inputs, SortedSet<Address> selected) {
         TreeMap<Address, String> fingerprints = new TreeMap<>();
-        selected.forEach(
-                address -> fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
+        // The plan holds what it took from a data source, which may well answer differently each time.
+        selected.stream()
+                .filter(address -> !Kinds.isPassive(address.kind()))
+                .forEach(address ->
+                        fingerprints.put(address, ObservedFingerprint.of(inputs.observed(address), digests)));
         return fingerprints;
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -71,14 +72,16 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         address, replace.before(), inputs.outputs(address), resource.dependencies())));
     }
 
-    /** Returns an entry for each import, with its observed values as the spec. */
+    /** Returns an entry for each import, with its observed values as the spec, and for the providers that it may need. */
     List<JournalEntry> observedImportEntries() {
         List<JournalEntry> entries = new ArrayList<>();
         inputs.desired().forEach((address, resource) -> {
             if (selected.contains(address)
-                    && inputs.importId(address).isPresent()
+                    && (inputs.importId(address).isPresent()
+                            || (Kinds.isPassive(address.kind())
+                                    && inputs.stored(address).isEmpty()))
                     && inputs.observed(address) instanceof Observed.Present(Entries values, Entries outputs)) {
-                Entries spec = observedSpec(resource, values);
+                Entries spec = Kinds.isFromProvider(address.kind()) ? resource.spec() : observedSpec(resource, values);
                 entries.add(new JournalEntry.Settled(
                         ResourceState.settled(address, spec, outputs, resource.dependencies())));
             }
@@ -100,7 +103,12 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
         List<JournalEntry> entries = new ArrayList<>();
         for (ResourceState stored : inputs.state().resources().values()) {
             if (!stored.isPending() && selected.contains(stored.address())) {
-                refreshEntry(stored, differences.getOrDefault(stored.address(), List.of()))
+                // A provider's object is in the outputs, and its spec stays what the topology said.
+                refreshEntry(
+                                stored,
+                                Kinds.isFromProvider(stored.address().kind())
+                                        ? List.of()
+                                        : differences.getOrDefault(stored.address(), List.of()))
                         .ifPresent(entries::add);
             }
         }

@@ -61,6 +61,11 @@ public record RefreshView(
     }
 
     @Override
+    public <T> T service(Class<T> type) {
+        return type.cast(context.providers());
+    }
+
+    @Override
     public Instant now() {
         return context.clock().now();
     }

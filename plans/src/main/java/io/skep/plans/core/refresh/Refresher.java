@@ -22,6 +22,7 @@ import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -236,7 +237,7 @@ public final class Refresher {
         private Observed read(Address address, RefreshTarget target) throws InterruptedException {
             ResourceType type = context.types().of(address);
             if (target.stored().isPresent()) {
-                return readStored
+                return readStored || Kinds.isPassive(address.kind())
                         ? type.read(view, target)
                         : new Observed.Present(target.stored().get(), target.outputs());
             }
@@ -277,8 +278,10 @@ public final class Refresher {
             Optional<ResourceState> stored =
                     Optional.ofNullable(state.resources().get(address));
             DeferredValues values = view.deferredValues();
-            Optional<Entries> spec =
-                    resource.map(Resource::spec).map(given -> values.resolveKnown((Entries) values.unmask(given)));
+            // A provider configuration that is only in the state is still in use, with its secrets.
+            Optional<Entries> spec = resource.map(Resource::spec)
+                    .or(() -> stored.filter(_ -> address.is(Kinds.PROVIDER)).map(ResourceState::spec))
+                    .map(given -> values.resolveKnown((Entries) values.unmask(given)));
             return new RefreshTarget(
                     address.withoutDeposedSuffix(),
                     spec,

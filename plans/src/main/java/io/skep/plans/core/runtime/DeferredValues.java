@@ -1,5 +1,6 @@
 package io.skep.plans.core.runtime;
 
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
@@ -96,8 +97,13 @@ public final class DeferredValues {
     }
 
     private Optional<Value> output(Origin origin) {
-        Value value = outputs.apply(Address.parse(origin.resource())).get(origin.output());
-        return value instanceof Nothing ? Optional.empty() : Optional.of(value);
+        return output(outputs.apply(Address.parse(origin.resource())), origin.output());
+    }
+
+    /** Returns an output if it is known. A provider's object is complete, so an output that it lacks is known to be null. */
+    public static Optional<Value> output(Entries outputs, String name) {
+        Value value = outputs.get(name);
+        return value instanceof Nothing && !Deciding.hasObject(outputs) ? Optional.empty() : Optional.of(value);
     }
 
     private static Value unwrap(Value value) {

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.state.StateStore;
+import io.skep.plans.provider.protocol.Providers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,8 @@ public record OperationContext(
         Supplier<String> lineageGenerator,
         int parallelism,
         Duration lockTimeout,
-        Redactor redactor) {
+        Redactor redactor,
+        Providers providers) {
     public OperationContext {
         rules = List.copyOf(rules);
     }
@@ -64,6 +66,7 @@ public record OperationContext(
                 lineageGenerator,
                 parallelism,
                 lockTimeout,
-                redactor);
+                redactor,
+                providers);
     }
 }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
 public final class OpaqueValues {
 
+    /** An unknown part of an output that is otherwise known. No expression computes it. */
+    public static final Later UNKNOWN = new Later(new Value.Source("skep::unknown()", Entries.NONE), new TreeSet<>());
+
     private OpaqueValues() {}
 
     /**

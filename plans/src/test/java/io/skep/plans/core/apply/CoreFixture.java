@@ -23,6 +23,7 @@ import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.fake.FakeType;
 import io.skep.plans.fake.FakeValueResolver;
+import io.skep.plans.provider.protocol.Providers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +80,8 @@ public final class CoreFixture {
                 () -> "00000000-0000-4000-8000-000000000001",
                 parallelism,
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
     }
 
     public PlanResult tryPlan(Topology topology, PlanOptions options) {

@@ -9,6 +9,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
 import io.skep.plans.fake.FakeFleet;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -82,6 +83,7 @@ class HostAccessTest {
                 base.lineageGenerator(),
                 1,
                 Duration.ZERO,
-                new Redactor());
+                new Redactor(),
+                Providers.NONE);
     }
 }

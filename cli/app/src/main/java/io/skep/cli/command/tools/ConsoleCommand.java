@@ -9,6 +9,7 @@ import io.skep.cli.view.diff.OutputView;
 import io.skep.plans.core.config.eval.ExpressionResolver;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -57,6 +58,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         Diagnostics diagnostics = new Diagnostics();
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep.environment(), diagnostics)
+                .withProviders(skep.providerCatalog())
                 .expressionSession(skep.directory(), variables.inputs(skep.directory()));
         diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
         boolean failed = diagnostics.hasErrors();
@@ -114,8 +116,6 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
 
     private static Optional<Value> findOutput(State state, Address address, String name) {
-        return state.resource(address)
-                .flatMap(resourceState ->
-                        Optional.ofNullable(resourceState.outputs().entries().get(name)));
+        return state.resource(address).flatMap(resourceState -> DeferredValues.output(resourceState.outputs(), name));
     }
 }

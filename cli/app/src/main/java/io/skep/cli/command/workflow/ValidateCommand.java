@@ -14,6 +14,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,12 +55,17 @@ public final class ValidateCommand implements Callable<Integer> {
     private boolean noColor;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         CommandContext context = skep.context();
         Components components = context.components().get();
         CheckResult result = check(components);
         LoadedTopology loaded = result.loaded();
         List<Diagnostic> problems = new ArrayList<>(result.problems());
+        if (loaded.topology().isPresent()
+                && !loaded.reader().requiredProviders().isEmpty()) {
+            problems.addAll(new ProviderBlocks(skep.providers())
+                    .validate(loaded.topology().get()));
+        }
         Sources sources = loaded.sources();
         if (!noTests) {
             TestFiles testFiles = TestFiles.read(skep.directory(), testDirectory, List.of());

@@ -33,6 +33,7 @@ public final class ActionReason {
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS -> "replace_because_cannot_update";
                     case REQUESTED -> "replace_by_request";
+                    case TAINTED -> "replace_because_tainted";
                     case TRIGGERED -> "replace_by_triggers";
                 };
             case Change.Delete delete -> deleteReason(delete.address(), plan);

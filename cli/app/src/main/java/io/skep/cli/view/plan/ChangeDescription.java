@@ -41,7 +41,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.Replace replace ->
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS -> "";
-                    case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
+                    case TAINTED, REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
             case Change.Delete delete -> delete.reason();
             case Change.Forget forget -> forget.reason();

@@ -54,7 +54,7 @@ final class ChangeLineRenderer {
             case Change.Replace replace ->
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS -> attributeNames(replace.differences());
-                    case REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
+                    case TAINTED, REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
             case Change.Delete delete -> delete.reason();
             case Change.Forget forget -> forget.reason();

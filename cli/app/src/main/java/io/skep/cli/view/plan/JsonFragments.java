@@ -101,6 +101,7 @@ public final class JsonFragments {
                     case DIFFERENCES, NEEDS ->
                         "cannot be changed in place: " + String.join(", ", replacePaths(replace.differences()));
                     case REQUESTED -> "it was requested with -replace";
+                    case TAINTED -> "its creation failed";
                     case TRIGGERED -> "a dependency in replace_triggered_by changes";
                 };
             case Change.NoOp _, Change.Update _ -> "";

@@ -12,6 +12,7 @@ import io.skep.plans.hcl.syntax.Expression.GetIndex;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
@@ -148,7 +149,7 @@ public final class AddressReader {
         return types.values().stream()
                 .filter(type -> type.kinds().contains(kind))
                 .findFirst()
-                .orElse(null);
+                .orElseGet(() -> Kinds.isProviderResource(kind) ? new UnloadedType(kind) : null);
     }
 
     /** Consumes a module name and its optional key from the steps, and returns them in address syntax. */
@@ -168,14 +169,16 @@ public final class AddressReader {
      * Parses an attribute path, such as {@code update.delay} or {@code labels["size"]}. Each step is returned as {@code
      * .name} or {@code ["key"]}.
      */
-    public Optional<List<String>> readPath(Expression expression, Scope scope) {
+    public Optional<List<String>> readPath(Expression expression, Scope scope, boolean allowsIndexes) {
         Deque<Expression> steps = new ArrayDeque<>();
         Expression current = parseIfString(expression);
         while (!(current instanceof Variable)) {
             steps.push(current);
             if (current instanceof GetAttribute access) {
                 current = access.source();
-            } else if (current instanceof GetIndex access && access.key() instanceof Literal.Text) {
+            } else if (current instanceof GetIndex access
+                    && (access.key() instanceof Literal.Text
+                            || (allowsIndexes && access.key() instanceof Literal.Decimal))) {
                 current = access.source();
             } else {
                 return reportInvalid("Expected an attribute name, such as image or labels[\"size\"].", expression);

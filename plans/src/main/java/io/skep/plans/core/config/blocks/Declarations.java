@@ -9,13 +9,12 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,10 +38,12 @@ public final class Declarations {
     private final List<Block> skepBlocks = new ArrayList<>();
     private final List<Block> directives = new ArrayList<>();
     private final SortedMap<String, Block> checks = new TreeMap<>();
+    private final ProviderDeclarations providers;
     private final Diagnostics diagnostics;
 
     public Declarations(List<BlockType> types, List<Document> documents, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
+        this.providers = new ProviderDeclarations(diagnostics);
         types.forEach(type -> this.types.put(type.name(), type));
         documents.forEach(document -> collect(document.body()));
         locals.values().forEach(local -> BareNumbers.warnAboutLostSpelling(local.expression(), diagnostics::add));
@@ -103,6 +104,10 @@ public final class Declarations {
         return directives;
     }
 
+    public ProviderDeclarations providers() {
+        return providers;
+    }
+
     public SortedMap<String, Block> checks() {
         return checks;
     }
@@ -132,6 +137,12 @@ public final class Declarations {
                 rejectLabels(block);
                 directives.add(block);
             }
+            case "terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA -> providers.add(block);
+            case "ephemeral", "action" ->
+                diagnostics.error(
+                        "Unsupported Terraform feature",
+                        "skep does not support " + block.type() + " blocks.",
+                        block.header());
             default -> addRegisteredBlock(block);
         }
     }
@@ -168,10 +179,7 @@ public final class Declarations {
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown block", "There is no block type \"" + block.type() + "\".", block.typeRange());
-            diagnostics.add(terraformBlockHint(block.type())
-                    .or(() -> NameSuggester.hint(block.type(), knownBlockTypes()))
-                    .map(diagnostic::withHint)
-                    .orElse(diagnostic));
+            diagnostics.add(diagnostic.suggesting(block.type(), knownBlockTypes()));
             return;
         }
         Map<String, Block> blocksByName = blocks.computeIfAbsent(block.type(), _ -> new TreeMap<>());
@@ -225,21 +233,8 @@ public final class Declarations {
 
     private Set<String> knownBlockTypes() {
         TreeSet<String> names = new TreeSet<>(BUILT_IN_BLOCK_TYPES);
+        names.addAll(ProviderDeclarations.BLOCK_TYPES);
         names.addAll(types.keySet());
         return names;
-    }
-
-    /** Suggests what to write instead of a top-level Terraform block that a topology does not support. */
-    private static Optional<String> terraformBlockHint(String type) {
-        return Optional.ofNullable(
-                switch (type) {
-                    case "terraform" ->
-                        "Settings go in skep { ... } and the backend in skep { state { ... } }. The workspace is skep.workspace.";
-                    case "provider" -> "Each host names its driver: host \"NAME\" { driver \"TYPE\" { ... } }.";
-                    case "resource" ->
-                        "A resource's type is the block's type, as in host \"NAME\" { ... }. Run `skep explain` to list the types.";
-                    case "data" -> "skep has no data sources. Pass the value as a variable, or read it with file().";
-                    default -> null;
-                });
     }
 }

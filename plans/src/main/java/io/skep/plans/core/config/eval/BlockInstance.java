@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Value.Text;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,12 +31,15 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
      * its address under {@link AttributeConversion#RESOURCE_KEY}.
      */
     Entries referenceValue(BlockType type) {
-        TreeMap<String, Value> value = new TreeMap<>(decoded.values().entries());
+        TreeMap<String, Value> value = new TreeMap<>(
+                type.isFromProvider() ? Map.of() : decoded.values().entries());
         for (String output : type.outputs()) {
             value.put(output, unknownOutput(output));
         }
-        value.putIfAbsent("name", new Text(type.defaultName(address)));
-        value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));
+        if (!type.isFromProvider()) {
+            value.putIfAbsent("name", new Text(type.defaultName(address)));
+            value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));
+        }
         return new Entries(value);
     }
 

@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.blocks.UnloadedType;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
@@ -157,6 +158,9 @@ final class BlockInstances {
     }
 
     private Optional<List<BlockInstance>> evaluateInstances() {
+        if (type instanceof UnloadedType) {
+            return Optional.empty();
+        }
         Optional<List<Repetition.Iteration>> iterations =
                 repetition.expand(block, Address.of(type.kind(), name()).withModule(location.path()), scope.get());
         if (iterations.isEmpty()) {

@@ -18,6 +18,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,15 @@ final class DependsOn {
         }
         String name = reference.names().isEmpty()
                 ? Declarations.SINGLETON_NAME
-                : reference.names().getFirst();
+                : String.join(
+                        ".",
+                        reference
+                                .names()
+                                .subList(
+                                        0,
+                                        Math.min(
+                                                reference.names().size(),
+                                                reference.root().equals(Kinds.DATA) ? 2 : 1)));
         BlockInstances block = blocksByName.get(name);
         if (block == null) {
             Diagnostic diagnostic = Diagnostic.error(

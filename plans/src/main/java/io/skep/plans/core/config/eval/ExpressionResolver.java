@@ -42,8 +42,8 @@ public final class ExpressionResolver {
 
     private static final String VARIABLE_PREFIX = "var.";
     private static final String INSTANCE_REGEX = "[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?";
-    private static final Pattern OUTPUT_REFERENCE =
-            Pattern.compile("((?:module\\." + INSTANCE_REGEX + "\\.)*[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
+    private static final Pattern OUTPUT_REFERENCE = Pattern.compile(
+            "((?:module\\." + INSTANCE_REGEX + "\\.)*(?:data\\.)?[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
 
     private static final class MissingOutputException extends UserError {
         private static final long serialVersionUID = 1L;
@@ -86,18 +86,24 @@ public final class ExpressionResolver {
         try {
             Matcher reference = OUTPUT_REFERENCE.matcher(source.expression());
             if (isVariable(source) || !source.captured().entries().isEmpty() || !reference.matches()) {
-                return Optional.of(isVariable(source) ? resolver.resolveSecret(source) : resolver.evaluate(source));
+                return known(isVariable(source) ? resolver.resolveSecret(source) : resolver.evaluate(source));
             }
-            return Optional.of(resolver.resolve(resolver.output(new Origin(reference.group(1), reference.group(2)))));
+            return known(resolver.resolve(resolver.output(new Origin(reference.group(1), reference.group(2)))));
         } catch (MissingOutputException _) {
             // This is not an error: the caller retries after more steps have finished.
             return Optional.empty();
         }
     }
 
+    /** A planned output may be known only in part. */
+    private static Optional<Value> known(Value value) {
+        return Optional.of(value).filter(found -> !OpaqueValues.containsUnknown(found));
+    }
+
     /** Returns the value with all unknown parts resolved. Sensitive values stay sensitive. */
     public Value resolve(Value value) {
         return switch (value) {
+            case Later _ when value.equals(OpaqueValues.UNKNOWN) -> value;
             case Later(Source source, var origins) ->
                 source.captured().entries().isEmpty() && origins.size() == 1
                         ? resolve(output(origins.first()))

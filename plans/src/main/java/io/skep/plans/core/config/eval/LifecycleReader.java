@@ -119,7 +119,7 @@ final class LifecycleReader {
     private List<List<String>> readIgnoredPaths(Block block, BlockType type, Scope scope) {
         List<List<String>> paths = new ArrayList<>();
         for (Expression item : listItems(block, "ignore_changes")) {
-            addressReader.readPath(item, scope).ifPresent(path -> {
+            addressReader.readPath(item, scope, type.isFromProvider()).ifPresent(path -> {
                 if (!(type instanceof BlockType.Generating)) {
                     checkAttributeExists(path.getFirst().substring(1), type.schema(), item);
                 }

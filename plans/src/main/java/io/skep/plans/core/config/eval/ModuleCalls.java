@@ -114,16 +114,18 @@ final class ModuleCalls {
                 ModuleLocation location =
                         parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
                 instances.add(new ModuleInstance(
-                        iteration.address(), parent.createChild(location, declarations.get(), arguments(iteration))));
+                        iteration.address(),
+                        parent.createChild(location, declarations.get(), arguments(iteration, declarations.get()))));
             }
             return instances;
         });
     }
 
-    private Map<String, VariableValue> arguments(Repetition.Iteration iteration) {
+    private Map<String, VariableValue> arguments(Repetition.Iteration iteration, Declarations declarations) {
         TreeMap<String, VariableValue> arguments = new TreeMap<>();
         block.body().attributes().stream()
-                .filter(attribute -> !META_ARGUMENTS.contains(attribute.name()))
+                .filter(attribute -> !META_ARGUMENTS.contains(attribute.name())
+                        && declarations.variables().containsKey(attribute.name()))
                 .forEach(attribute -> arguments.put(
                         attribute.name(), new VariableValue.ModuleArgument(attribute.expression(), iteration.scope())));
         return arguments;
@@ -151,7 +153,9 @@ final class ModuleCalls {
         boolean valid = true;
         Set<String> variables = declarations.variables().keySet();
         for (AttributeSyntax attribute : block.body().attributes()) {
-            if (!META_ARGUMENTS.contains(attribute.name()) && !variables.contains(attribute.name())) {
+            if (!META_ARGUMENTS.contains(attribute.name())
+                    && !attribute.name().equals(ModuleProviders.ARGUMENT)
+                    && !variables.contains(attribute.name())) {
                 Diagnostic diagnostic = Diagnostic.error(
                         "Unknown variable",
                         block.title() + " has no variable \"" + attribute.name() + "\".",

@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.blocks.AddressReader;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -13,6 +14,7 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
@@ -40,6 +42,7 @@ final class ModuleEvaluation {
             String workspace,
             List<BlockType> types,
             ModuleDirectories directories,
+            Optional<ProviderCatalog> catalog,
             EvaluationState evaluation) {}
 
     private final SharedContext shared;
@@ -52,20 +55,27 @@ final class ModuleEvaluation {
     private final SortedMap<String, Lazy<Value>> localValues = new TreeMap<>();
     private final SortedMap<String, Lazy<Value>> outputs;
     private final DependsOn dependsOn;
+    private final ModuleProviders providers;
     private final Scope scope;
 
     ModuleEvaluation(
             SharedContext shared,
             ModuleLocation location,
             Declarations declarations,
-            Map<String, VariableValue> variableValues) {
+            Map<String, VariableValue> variableValues,
+            Optional<ModuleProviders> callerProviders) {
         this.shared = shared;
         this.location = location;
         this.declarations = declarations;
         this.evaluation = shared.evaluation();
         this.variables = new Variables(declarations.variables(), variableValues, location, evaluation);
         this.dependsOn = new DependsOn(blocks, modules, location, evaluation);
-        this.scope = Scope.of(createRoots());
+        LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(), this::instances);
+        BiFunction<BlockType, Block, BlockInstances> instantiate = (type, block) ->
+                new BlockInstances(type, block, location, this::scope, evaluation, dependsOn, lifecycleReader);
+        this.providers =
+                new ModuleProviders(callerProviders, declarations, location, shared.catalog(), evaluation, instantiate);
+        this.scope = Scope.of(createRoots(instantiate));
         this.outputs = new OutputBlocks(location, evaluation, scope, dependsOn).lazyValues(declarations.outputs());
     }
 
@@ -92,7 +102,7 @@ final class ModuleEvaluation {
     /** Creates the evaluation of a child module. */
     ModuleEvaluation createChild(
             ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
-        return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues);
+        return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues, Optional.of(providers));
     }
 
     /** Evaluates every declaration, so that all errors are reported, and adds the resources to the assembly. */
@@ -102,6 +112,7 @@ final class ModuleEvaluation {
         rejectRootOnlyBlocks();
         blocks.values().forEach(blocksByName -> blocksByName.values().forEach(assembly::add));
         modules.values().forEach(calls -> calls.modules().forEach(module -> module.assemble(assembly)));
+        providers.assemble(assembly);
         outputs.values().forEach(Lazy::find);
         new DirectivesReader(evaluation, addressReader(), scope, location, assembly.collector())
                 .read(declarations.directives(), declarations.checks(), declarations.outputs());
@@ -170,18 +181,23 @@ final class ModuleEvaluation {
                 block.header()));
     }
 
-    private Map<String, Root> createRoots() {
+    private Map<String, Root> createRoots(BiFunction<BlockType, Block, BlockInstances> instantiate) {
         TreeMap<String, Root> roots = new TreeMap<>();
-        LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(), this::instances);
+        blocks.putAll(providers.blocks());
+        blocks.forEach((kind, blocksByName) -> roots.put(
+                kind,
+                kind.equals(Kinds.DATA)
+                        ? new ModuleProviders.DataSources(blocksByName)
+                        : new BlockGroup<>(kind, blocksByName, BlockInstances::referenceValue)));
+        if (!declarations.providers().requirements().isEmpty()) {
+            roots.put("terraform", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
+        }
         for (BlockType type : shared.types()) {
             SortedMap<String, BlockInstances> blocksByName = new TreeMap<>();
             declarations
                     .blocks()
                     .getOrDefault(type.name(), new TreeMap<>())
-                    .forEach((name, block) -> blocksByName.put(
-                            name,
-                            new BlockInstances(
-                                    type, block, location, this::scope, evaluation, dependsOn, lifecycleReader)));
+                    .forEach((name, block) -> blocksByName.put(name, instantiate.apply(type, block)));
             blocks.put(type.name(), blocksByName);
             BlockInstances singleton = blocksByName.get(Declarations.SINGLETON_NAME);
             if (type.hasLabel()) {

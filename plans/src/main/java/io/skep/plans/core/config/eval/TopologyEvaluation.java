@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.blocks.SkepBlockReader;
@@ -51,6 +52,7 @@ public final class TopologyEvaluation {
             Map<String, VariableValue> variableValues,
             ModuleDirectories moduleDirectories,
             ReferencedFiles files,
+            Optional<ProviderCatalog> catalog,
             Diagnostics diagnostics) {
         this.directory = directory;
         this.files = files;
@@ -61,10 +63,11 @@ public final class TopologyEvaluation {
         this.evaluator = new Evaluator(Functions.in(directory, outside));
         this.evaluation = new EvaluationState(evaluator, diagnostics);
         this.root = new ModuleEvaluation(
-                new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, evaluation),
+                new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, catalog, evaluation),
                 ModuleLocation.ROOT,
                 declarations,
-                variableValues);
+                variableValues,
+                Optional.empty());
     }
 
     /** Evaluates the topology. Returns empty if any error has been reported. */
@@ -85,14 +88,14 @@ public final class TopologyEvaluation {
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
-        return Optional.of(new Topology(
+        return Optional.of(ProviderDependencies.complete(new Topology(
                 name,
                 resources,
                 root.evaluatedOutputs(),
                 sourceTexts,
                 nonSensitive,
                 Topology.digestOf(sourceTexts, nonSensitive),
-                directives));
+                directives)));
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */

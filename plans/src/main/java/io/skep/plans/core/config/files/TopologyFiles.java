@@ -64,7 +64,10 @@ public final class TopologyFiles {
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
         List<Path> hcl = files.stream()
-                .filter(file -> name(file).endsWith(".hcl") && !name(file).endsWith(TEST_FILE_SUFFIX))
+                .filter(file -> name(file).endsWith(".hcl")
+                        && !name(file).endsWith(TEST_FILE_SUFFIX)
+                        && !name(file).endsWith(".tftest.hcl")
+                        && !name(file).equals(".terraform.lock.hcl"))
                 .toList();
         List<Path> singleFiles = files.stream()
                 .filter(file -> SINGLE_FILE_NAMES.contains(name(file)))
@@ -77,9 +80,25 @@ public final class TopologyFiles {
                             + ". Specify which file to read."));
             return List.of();
         }
-        return Stream.concat(hcl.stream(), singleFiles.stream())
+        // Beside a topology or a module of skep's, such files belong to Terraform.
+        boolean isTerraformModule = !prefix.isEmpty() && hcl.isEmpty() && singleFiles.isEmpty();
+        return (isTerraformModule
+                        ? terraformFiles(files, prefix).stream()
+                        : Stream.concat(hcl.stream(), singleFiles.stream()))
                 .flatMap(file -> readAndKeep(file, prefix + name(file)).stream())
                 .toList();
+    }
+
+    private List<Path> terraformFiles(List<Path> files, String prefix) {
+        files.stream()
+                .map(TopologyFiles::name)
+                .filter(name -> name.matches("(.*_)?override\\.tf|.*\\.(tf\\.json|tofu|tofu\\.json)"))
+                .forEach(name -> diagnostics.add(Diagnostic.error(
+                                "Unsupported Terraform feature",
+                                "skep does not support override, .tf.json or .tofu files, such as " + prefix + name
+                                        + ".")
+                        .withHint("Merge it into the module's .tf files.")));
+        return files.stream().filter(file -> name(file).endsWith(".tf")).toList();
     }
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */

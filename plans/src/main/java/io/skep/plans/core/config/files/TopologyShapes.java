@@ -31,6 +31,11 @@ public final class TopologyShapes {
         shapes.put("removed", BlockShape.of(0, BlockShapes.of(Map.of("lifecycle", BlockShape.labels(0)))));
         shapes.put("import", BlockShape.labels(0));
         shapes.put("check", BlockShape.of(1, BlockShapes.of(Map.of("assert", BlockShape.labels(0)))));
+        // The schemas of providers are not known yet, so their nested blocks are read as attributes.
+        shapes.put("terraform", BlockShape.of(0, BlockShapes.of(Map.of("required_providers", BlockShape.labels(0)))));
+        shapes.put("provider", BlockShape.labels(1));
+        shapes.put("resource", BlockShape.of(2, BlockShapes.of(Map.of("lifecycle", lifecycle()))));
+        shapes.put("data", BlockShape.of(2, BlockShapes.of(Map.of("lifecycle", lifecycle()))));
         types.forEach(
                 type -> shapes.put(type.name(), BlockShape.of(type.hasLabel() ? 1 : 0, new LazyTypeShapes(type))));
         return BlockShapes.of(shapes);
@@ -54,11 +59,14 @@ public final class TopologyShapes {
         }
     }
 
-    private static BlockShapes topLevelShapes(Schema schema) {
-        BlockShape lifecycle = BlockShape.of(
+    private static BlockShape lifecycle() {
+        return BlockShape.of(
                 0, BlockShapes.of(Map.of("precondition", BlockShape.labels(0), "postcondition", BlockShape.labels(0))));
+    }
+
+    private static BlockShapes topLevelShapes(Schema schema) {
         BlockShapes nested = nestedShapes(schema);
-        return name -> name.equals("lifecycle") ? Optional.of(lifecycle) : nested.shape(name);
+        return name -> name.equals("lifecycle") ? Optional.of(lifecycle()) : nested.shape(name);
     }
 
     /** Returns the shape of a key in the {@code state} block, where every key is a block. */

@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.load;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.UnsetVariable;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Loads a topology from its files, or from the sources stored in a saved plan. Use one reader for each load. It
@@ -55,6 +57,8 @@ public final class TopologyReader {
     private final Map<String, String> environment;
     private final Diagnostics diagnostics;
     private final List<SourceFile> files = new ArrayList<>();
+    private final SortedMap<String, List<String>> requiredProviders = new TreeMap<>();
+    private Optional<ProviderCatalog> catalog = Optional.empty();
     private List<Policy> policies = List.of();
     private SensitiveValues sensitiveValues = new SensitiveValues();
     private Optional<ExpressionSession> expressionSession = Optional.empty();
@@ -71,6 +75,17 @@ public final class TopologyReader {
         this.types = List.copyOf(types);
         this.environment = Map.copyOf(environment);
         this.diagnostics = diagnostics;
+    }
+
+    /** Lets the topology use providers, and returns this reader. */
+    public TopologyReader withProviders(ProviderCatalog providers) {
+        catalog = Optional.of(providers);
+        return this;
+    }
+
+    /** Returns the version constraints of every module that was read, by provider source. An empty one allows any version. */
+    public SortedMap<String, List<String>> requiredProviders() {
+        return Collections.unmodifiableSortedMap(requiredProviders);
     }
 
     /** Returns the files read so far, so that diagnostics can quote their lines. */
@@ -246,6 +261,7 @@ public final class TopologyReader {
                 variableValues,
                 new ModuleDirectories(sources, modules, this::parseDeclarations),
                 referencedFiles,
+                catalog,
                 diagnostics);
     }
 
@@ -253,7 +269,17 @@ public final class TopologyReader {
         DocumentReader reader = new DocumentReader(TopologyShapes.of(types), diagnostics);
         List<Document> documents =
                 sources.stream().flatMap(source -> reader.read(source).stream()).toList();
-        return new Declarations(types, documents, diagnostics);
+        Declarations declarations = new Declarations(types, documents, diagnostics);
+        declarations
+                .providers()
+                .requirements()
+                .forEach(required -> requiredProviders.merge(
+                        required.source(),
+                        List.of(required.constraint()),
+                        (first, second) -> Stream.concat(first.stream(), second.stream())
+                                .distinct()
+                                .toList()));
+        return declarations;
     }
 
     private List<SourceFile> registerSources(Map<String, String> sources) {

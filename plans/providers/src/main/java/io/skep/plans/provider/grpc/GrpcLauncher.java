@@ -1,0 +1,130 @@
+package io.skep.plans.provider.grpc;
+
+import com.google.protobuf.ByteString;
+import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.provider.protocol.ProviderClient;
+import io.skep.plans.provider.protocol.ProviderLauncher;
+import io.skep.plans.provider.protocol.ProviderLauncher.Plugin;
+import io.skep.plans.provider.protocol.ProviderLauncher.Program;
+import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.remote.RemoteException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts providers, and caches their schemas. */
+public final class GrpcLauncher implements ProviderLauncher {
+    static {
+        System.setProperty("msgpack.universal-buffer", "true");
+        System.setProperty("io.netty.leakDetection.level", "disabled");
+        System.setProperty("io.netty.jfr.enabled", "false");
+        System.setProperty("io.netty.allocator.type", "unpooled");
+        // Otherwise Netty lists the network interfaces to name its channels.
+        System.setProperty("io.netty.machineId", "00:00:00:00:00:01");
+    }
+
+    @Override
+    public Plugin open(Program program) throws RemoteException, InterruptedException {
+        return new GrpcPlugin(program);
+    }
+
+    private static final class GrpcPlugin implements Plugin {
+        /** The fields of the cache file, which is a message too. */
+        private static final int PROTOCOL = 1;
+
+        private static final int RESPONSE = 2;
+
+        private final Program program;
+        private final PluginSchema schema;
+        private final Deque<PluginChannel> channels = new ArrayDeque<>();
+
+        /** The process that was asked for the schema serves the first configuration. */
+        private Optional<PluginChannel> unused = Optional.empty();
+
+        GrpcPlugin(Program program) throws RemoteException, InterruptedException {
+            this.program = program;
+            ProtoMessage cached = readCache();
+            if (!cached.has(RESPONSE)) {
+                try {
+                    PluginChannel channel = connect();
+                    unused = Optional.of(channel);
+                    cached = ProtoMessage.EMPTY
+                            .with(PROTOCOL, channel.protocol())
+                            .with(RESPONSE, requestSchema(channel));
+                } catch (RemoteException | InterruptedException e) {
+                    stop();
+                    throw e;
+                }
+                writeCache(cached);
+            }
+            schema = new PluginSchema(program.version(), (int) cached.number(PROTOCOL), cached.message(RESPONSE));
+        }
+
+        private ProtoMessage readCache() {
+            try (InputStream file = Files.newInputStream(program.schemaCache())) {
+                return ProtoMessage.parse(ByteString.readFrom(file));
+            } catch (IOException | UncheckedIOException _) {
+                return ProtoMessage.EMPTY; // The provider is asked instead.
+            }
+        }
+
+        private void writeCache(ProtoMessage content) {
+            try {
+                Files.createDirectories(program.schemaCache().getParent());
+                AtomicFile.write(program.schemaCache(), content.fields().toByteArray());
+            } catch (IOException | UncheckedIOException e) {
+                System.getLogger(GrpcLauncher.class.getName())
+                        .log(System.Logger.Level.DEBUG, "cannot cache the schema of " + program.name(), e);
+            }
+        }
+
+        private ProtoMessage requestSchema(PluginChannel channel) throws RemoteException, InterruptedException {
+            ProtoMessage response = channel.call("GetSchema", "GetProviderSchema", ProtoMessage.EMPTY);
+            List<String> errors = GrpcProvider.messages(program, response.messages(/* diagnostics */ 4), false);
+            if (!errors.isEmpty()) {
+                throw new RemoteException(
+                        "the provider " + program.name() + " has no valid schema: " + String.join("; ", errors), false);
+            }
+            return response;
+        }
+
+        private PluginChannel connect() throws RemoteException, InterruptedException {
+            PluginProcess process = new PluginProcess(program);
+            try {
+                channels.add(new PluginChannel(program, process, process.awaitHandshake()));
+                return channels.getLast();
+            } catch (RemoteException | InterruptedException e) {
+                process.stop(Duration.ZERO);
+                throw e;
+            }
+        }
+
+        @Override
+        public ProviderSchema schema() {
+            return schema;
+        }
+
+        @Override
+        public synchronized ProviderClient start() throws RemoteException, InterruptedException {
+            PluginChannel channel = unused.isPresent() ? unused.get() : connect();
+            if (unused.isEmpty() && !schema.isOptional()) {
+                requestSchema(channel);
+            }
+            unused = Optional.empty();
+            return new GrpcProvider(program, schema, channel);
+        }
+
+        @Override
+        public synchronized void stop() {
+            channels.forEach(PluginChannel::close);
+            channels.clear();
+            unused = Optional.empty();
+        }
+    }
+}

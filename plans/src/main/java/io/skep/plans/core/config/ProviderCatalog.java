@@ -1,0 +1,12 @@
+package io.skep.plans.core.config;
+
+import io.skep.plans.resource.Address;
+
+/** Gives the blocks of Terraform's providers their types. Both methods throw a {@link UserError} that says why they cannot. */
+public interface ProviderCatalog {
+    /** Returns the type of a {@code provider} block, for a version that matches the constraint. */
+    BlockType configuration(String source, String constraint);
+
+    /** Returns the type of a {@code resource} or {@code data} block that belongs to the given provider configuration. */
+    BlockType resource(String source, String constraint, String type, boolean data, Address provider);
+}

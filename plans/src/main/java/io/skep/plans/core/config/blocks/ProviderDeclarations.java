@@ -1,0 +1,268 @@
+package io.skep.plans.core.config.blocks;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.GetAttribute;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.Variable;
+import io.skep.plans.hcl.syntax.Label;
+import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.provider.install.ProviderSource;
+import io.skep.plans.provider.install.VersionConstraint;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.ValuePrinter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The {@code terraform}, {@code provider}, {@code resource} and {@code data} blocks of one module. Each is rewritten to the form
+ * of skep's own blocks: its type is the kind and its one label the name.
+ */
+public final class ProviderDeclarations {
+    static final Set<String> BLOCK_TYPES = Set.of("terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA);
+
+    /** What Terraform has and skep does not, with what to do instead. */
+    private static final Map<String, String> UNSUPPORTED = Map.of(
+            "backend", "Configure the backend in skep { state { ... } }.",
+            "cloud", "Configure the backend in skep { state { ... } }.",
+            "encryption", "Configure encryption in skep { state { encryption { ... } } }.",
+            "provider_meta", "Remove the block. It only identifies the module to the provider.",
+            "provisioner", "Use a hook block, or a host setting such as file or package.",
+            "connection", "Use a hook block, or a host setting such as file or package.",
+            "terraform_data", "Use null_resource of the provider hashicorp/null.",
+            "terraform_remote_state", "Pass the value as a variable.");
+
+    /** A provider that a module needs. The constraint is empty if any version will do. */
+    public record Requirement(String source, String constraint, SourceRange range) {}
+
+    /** A {@code resource} or {@code data} block, and the provider configuration that it names, as {@code aws} or {@code aws.west}. */
+    public record Use(String type, String provider, Block block) {}
+
+    private final Diagnostics diagnostics;
+    private final SortedMap<String, Requirement> requirements = new TreeMap<>();
+    private final SortedMap<String, Block> configurations = new TreeMap<>();
+    private final SortedMap<String, Use> uses = new TreeMap<>();
+
+    ProviderDeclarations(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+    }
+
+    /** Returns the {@code provider} blocks, by their names with any alias. */
+    public SortedMap<String, Block> configurations() {
+        return configurations;
+    }
+
+    public Collection<Use> uses() {
+        return uses.values();
+    }
+
+    /** Returns what a provider's name, with or without an alias, stands for. As in Terraform, the default namespace is hashicorp. */
+    public Requirement requirement(String provider, SourceRange usedAt) {
+        String name = provider.split("\\.", 2)[0];
+        return requirements.getOrDefault(
+                name, new Requirement("hashicorp/" + name.toLowerCase(Locale.ROOT), "", usedAt));
+    }
+
+    /** Returns the name that the module has for a provider, if it declares one. */
+    public Optional<String> nameOf(String source) {
+        return requirements.keySet().stream()
+                .filter(name ->
+                        Objects.requireNonNull(requirements.get(name)).source().equals(source))
+                .findFirst();
+    }
+
+    /** Returns every provider that the module declares or uses. */
+    public List<Requirement> requirements() {
+        List<Requirement> all = new ArrayList<>(requirements.values());
+        configurations.forEach((name, block) -> all.add(requirement(name, block.header())));
+        uses.values()
+                .forEach(use -> all.add(requirement(use.provider(), use.block().header())));
+        return all;
+    }
+
+    /** Reads the name of a provider configuration: {@code aws} or {@code aws.west}, which YAML and JSON write as a string. */
+    public static Optional<String> readName(Expression expression) {
+        return switch (expression) {
+            case Variable variable -> Optional.of(variable.name());
+            case GetAttribute access
+            when access.source() instanceof Variable variable -> Optional.of(variable.name() + "." + access.name());
+            case Literal.Text text when text.value().matches("[\\w-]+(\\.[\\w-]+)?") -> Optional.of(text.value());
+            default -> Optional.empty();
+        };
+    }
+
+    void add(Block block) {
+        int labels = block.type().equals("terraform") ? 0 : block.type().equals(Kinds.PROVIDER) ? 1 : 2;
+        if (block.labels().size() != labels
+                || !block.labels().stream().allMatch(label -> ValuePrinter.isIdentifier(label.text()))) {
+            diagnostics.error(
+                    "Invalid labels",
+                    "Write " + block.type()
+                            + List.of("", " \"NAME\"", " \"TYPE\" \"NAME\"").get(labels)
+                            + " { ... }. A name starts with a letter, and has only letters, digits, underscores and dashes.",
+                    block.header());
+        } else if (labels == 0) {
+            addSettings(block);
+        } else if (labels == 1) {
+            addConfiguration(block);
+        } else {
+            addUse(block);
+        }
+    }
+
+    private void addSettings(Block block) {
+        // required_version is about Terraform itself, so it says nothing about skep.
+        block.body().attributes().stream()
+                .filter(attribute -> !attribute.name().equals("required_version"))
+                .forEach(attribute -> refuse(attribute.name(), attribute.nameRange()));
+        for (Block nested : block.body().blocks()) {
+            if (nested.type().equals("required_providers")) {
+                nested.body().attributes().forEach(this::addRequirement);
+                nested.body()
+                        .blocks()
+                        .forEach(inner -> diagnostics.error(
+                                "Unexpected block",
+                                "Write " + inner.type() + " = { ... } with an equals sign.",
+                                inner.header()));
+            } else {
+                refuse(nested.type(), nested.header());
+            }
+        }
+    }
+
+    private void addRequirement(AttributeSyntax attribute) {
+        Map<String, String> fields = new HashMap<>();
+        try {
+            if (attribute.expression() instanceof ObjectConstructor object) {
+                for (ObjectEntry entry : object.entries()) {
+                    String key = literal(entry.key());
+                    if (key.equals("source") || key.equals("version")) {
+                        fields.put(key, literal(entry.value()));
+                    } else if (!key.equals("configuration_aliases")) {
+                        throw new UserError("There is no setting \"" + key + "\". Set source and version.");
+                    }
+                }
+            } else {
+                fields.put("version", literal(attribute.expression()));
+            }
+            String constraint = fields.getOrDefault("version", "");
+            VersionConstraint.parse(constraint);
+            Requirement requirement = new Requirement(
+                    ProviderSource.parse(fields.getOrDefault("source", attribute.name()))
+                            .toString(),
+                    constraint,
+                    attribute.nameRange());
+            Optional.ofNullable(requirements.putIfAbsent(attribute.name(), requirement))
+                    .ifPresent(first -> reportDuplicate(attribute.name(), first.range(), attribute.nameRange()));
+        } catch (UserError e) {
+            diagnostics.error("Invalid provider requirement", String.valueOf(e.getMessage()), attribute.range());
+        }
+    }
+
+    private static String literal(Expression expression) {
+        if (expression instanceof Literal.Text text) {
+            return text.value();
+        }
+        throw new UserError("The source and the version must be literal strings.");
+    }
+
+    private void addConfiguration(Block block) {
+        block.body().attributes().stream()
+                .filter(attribute ->
+                        Set.of("count", "for_each", "depends_on", "version").contains(attribute.name()))
+                .forEach(attribute -> refuse(attribute.name() + " in a provider block", attribute.nameRange()));
+        String name = block.labels().getFirst().text()
+                + block.body()
+                        .attribute("alias")
+                        .flatMap(alias -> name(alias, "a literal name, as in alias = \"west\"")
+                                .map(text -> "." + text))
+                        .orElse("");
+        Optional.ofNullable(configurations.putIfAbsent(name, rewrite(block, Kinds.PROVIDER, name, "alias")))
+                .ifPresent(first -> reportDuplicate(Kinds.PROVIDER + "." + name, first.header(), block.header()));
+    }
+
+    private void addUse(Block block) {
+        String type = block.labels().getFirst().text();
+        String name = block.labels().getLast().text();
+        boolean data = block.type().equals(Kinds.DATA);
+        block.body().blocks().stream()
+                .filter(ProviderDeclarations::isProvisioner)
+                .forEach(nested -> refuse(nested.type(), nested.header()));
+        if (type.startsWith("terraform_")) {
+            refuse(type, block.header());
+        } else if (!data && !Kinds.isProviderResource(type)) {
+            diagnostics.add(
+                    Diagnostic.error(
+                                    "Invalid resource type",
+                                    "\"" + type + "\" is not the name of a provider's resource type.",
+                                    block.header())
+                            .withHint(
+                                    "skep's own types are blocks of their own, as in host \"NAME\" { ... }. Run `skep explain` to list them."));
+        } else {
+            String provider = block.body()
+                    .attribute(Kinds.PROVIDER)
+                    .flatMap(attribute -> name(attribute, "a provider configuration, as in provider = aws.west"))
+                    .orElse(type.split("_", 2)[0]);
+            String address = (data ? "data." : "") + type + "." + name;
+            Block rewritten = rewrite(block, data ? Kinds.DATA : type, data ? type + "." + name : name, Kinds.PROVIDER);
+            Optional.ofNullable(uses.putIfAbsent(address, new Use(type, provider, rewritten)))
+                    .ifPresent(first -> reportDuplicate(address, first.block().header(), block.header()));
+        }
+    }
+
+    private static boolean isProvisioner(Block block) {
+        return block.type().equals("provisioner") || block.type().equals("connection");
+    }
+
+    private Optional<String> name(AttributeSyntax attribute, String expected) {
+        Optional<String> name = readName(attribute.expression());
+        if (name.isEmpty()) {
+            diagnostics.error(
+                    "Invalid attribute",
+                    "\"" + attribute.name() + "\" must be " + expected + ".",
+                    attribute.expression().range());
+        }
+        return name;
+    }
+
+    private static Block rewrite(Block block, String kind, String name, String metaArgument) {
+        Body body = new Body(
+                block.body().attributes().stream()
+                        .filter(attribute -> !attribute.name().equals(metaArgument))
+                        .toList(),
+                block.body().blocks().stream()
+                        .filter(nested -> !isProvisioner(nested))
+                        .toList(),
+                block.body().range());
+        return new Block(
+                kind, block.typeRange(), List.of(new Label(name, block.header())), body, block.header(), block.range());
+    }
+
+    private void refuse(String feature, SourceRange range) {
+        Diagnostic error =
+                Diagnostic.error("Unsupported Terraform feature", "skep does not support " + feature + ".", range);
+        diagnostics.add(Optional.ofNullable(UNSUPPORTED.get(feature))
+                .map(error::withHint)
+                .orElse(error));
+    }
+
+    private void reportDuplicate(String name, SourceRange first, SourceRange second) {
+        diagnostics.error("Duplicate block", name + " is already declared at " + first + ".", second);
+    }
+}

@@ -1,0 +1,76 @@
+package io.skep.plans.core.model;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A kind whose changes another program decides. The planner stays pure: it returns its questions, and plans again with the
+ * decisions, until none is open.
+ */
+public interface Deciding {
+    /** The output that holds the whole object for that program. It is never shown. */
+    String OBJECT = "$object";
+
+    static boolean hasObject(Entries outputs) {
+        return !(outputs.get(OBJECT) instanceof Nothing);
+    }
+
+    /**
+     * What the planner knows about a resource once the changes of its dependencies are decided.
+     *
+     * @param declared the resource as the topology declares it, if it does
+     * @param spec its spec, with what this plan determines resolved
+     * @param specs the same for its dependencies
+     * @param requested why it must be replaced even if nothing differs
+     * @param dependencyChanges whether this plan changes any of its dependencies
+     * @param removal the change that the planner proposes for a resource that is not declared
+     */
+    record Question(
+            Address address,
+            Optional<Resource> declared,
+            Entries spec,
+            Map<Address, Entries> specs,
+            Optional<ResourceState> stored,
+            Observed observed,
+            Lifecycle lifecycle,
+            Optional<Change.Cause> requested,
+            boolean dependencyChanges,
+            Optional<Change> removal) {
+        public Entries specOf(Address dependency) {
+            return Objects.requireNonNull(specs.get(dependency));
+        }
+
+        /** Names the resource in a message. */
+        public String subject() {
+            return address
+                    + declared.map(resource -> " (" + resource.location() + ")").orElse("");
+        }
+    }
+
+    /**
+     * The answer to a question.
+     *
+     * @param outputs the outputs after the change, with {@link OpaqueValues#UNKNOWN} for what is known only after apply
+     * @param steps the steps that create or update the resource
+     * @param diagnostics an error rejects a plan that includes the resource
+     */
+    record Decision(Change change, Entries outputs, List<Step> steps, List<Diagnostic> diagnostics) {
+        public static Decision of(Change change, List<Diagnostic> diagnostics) {
+            return new Decision(change, Entries.NONE, List.of(), diagnostics);
+        }
+    }
+
+    /** Answers a question. Called on any thread, after the refresh. Must not change anything. */
+    Decision decide(ReadContext context, Question question) throws InterruptedException;
+
+    /** Returns how the object has changed since it was stored. */
+    List<Difference> drift(Entries storedOutputs, Entries observedOutputs);
+}

@@ -1,0 +1,94 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.PartialResultException;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.ConfigValues;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.object.ProposedValues;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Creates or updates an object. The provider plans again, now that everything is known, and the step stops if that departs from
+ * the reviewed plan. Unlike other steps it is not idempotent, so none of its errors is retryable.
+ *
+ * @param provider the spec of the provider configuration
+ * @param ignored the paths of {@code ignore_changes}
+ * @param planned the reviewed object, as a {@link StoredSecret}
+ */
+record ApplyObject(
+        Address address, boolean creates, Entries spec, Entries provider, List<List<String>> ignored, Value planned)
+        implements Step {
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return (creates ? "Create " : "Update ") + address;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        ProviderSession session =
+                ProviderSession.open(context, ProviderSession.providerOf(spec), context.resolve(provider), address);
+        ValueSchema schema = session.type().block();
+        Entries earlier = context.outputs(address);
+        Optional<ProviderObject> existing = creates
+                ? Optional.empty()
+                : Optional.of(session.upgrade(ProviderObject.in(earlier).orElseThrow()));
+        Value prior = existing.map(ProviderObject::value).orElse(Value.NOTHING);
+        Value declared = ProviderSession.config(session.type(), context.resolve(spec));
+        session.client().validate(session.type(), false, declared).orThrow();
+        Value config = ConfigValues.ignoring(schema, declared, prior, ignored);
+        Reply again = session.plan(
+                prior, config, existing.map(ProviderObject::privateData).orElse(""));
+        Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), "")
+                .map(path -> "another value for " + path)
+                .or(() -> ProposedValues.forcingReplacement(schema, prior, again).stream()
+                        .filter(_ -> !creates)
+                        .findFirst()
+                        .map(path -> "a replacement because of " + path));
+        if (departure.isPresent()) {
+            throw new UserError(
+                    session.writer() + " now plans " + departure.get() + ", which the reviewed plan did not show. "
+                            + address + " was not changed.",
+                    NextStep.skep("apply"));
+        }
+        ObjectView view = session.view(context.resolveDeferred(spec));
+        if (again.value().equals(prior)) {
+            return existing.orElseThrow().toOutputs(view, earlier);
+        }
+        Reply result = session.client().apply(context, session.type(), prior, again, config);
+        result.warnings().forEach(warning -> context.progress("warning: " + warning));
+        if (!(result.value() instanceof Entries)) {
+            result.orThrow();
+            throw RemoteException.outcomeUnknown(
+                    session.writer() + " reported success but returned no object, which is a bug in the provider");
+        }
+        List<String> errors = new ArrayList<>(result.errors());
+        if (errors.isEmpty() && !result.legacy()) {
+            ProposedValues.deviation(schema, again.value(), result.value(), "")
+                    .ifPresent(path -> errors.add(session.writer() + " applied another value for " + path
+                            + " than it planned, which is a bug in the provider"));
+        }
+        Entries outputs = session.object(result, creates && !errors.isEmpty()).toOutputs(view, earlier);
+        if (!errors.isEmpty()) {
+            throw new PartialResultException(String.join("; ", errors), outputs);
+        }
+        return outputs;
+    }
+}

@@ -1,0 +1,53 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import java.util.Optional;
+
+/** Destroys the object that the state holds for a resource. */
+record DestroyObject(Address address) implements Step {
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Destroy " + address;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        return runDeposed(context, address);
+    }
+
+    @Override
+    public Entries runDeposed(ApplyContext context, Address storedAs) throws RemoteException, InterruptedException {
+        Entries outputs = context.outputs(storedAs);
+        Optional<ProviderObject> stored = ProviderObject.in(outputs);
+        if (stored.isPresent()) {
+            Address provider = stored.get().provider();
+            ProviderSession session = ProviderSession.open(
+                    context, provider, context.resolve(ProviderSession.refreshed(context, provider)), address);
+            ProviderObject prior = session.upgrade(stored.get());
+            Reply result = session.client()
+                    .apply(context, session.type(), prior.value(), session.planDestroy(prior), Value.NOTHING)
+                    .orThrow();
+            result.warnings().forEach(warning -> context.progress("warning: " + warning));
+            if (!(result.value() instanceof Nothing)) {
+                throw new RemoteException(
+                        session.writer()
+                                + " reported success but still returned the object, which is a bug in the provider",
+                        false);
+            }
+        }
+        return ProviderObject.removing(outputs);
+    }
+}

@@ -1,0 +1,258 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.provider.object.ConfigValues;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.object.ProposedValues;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
+import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Asks a provider what one resource needs, and turns the answers into a change. Changes nothing. */
+final class ObjectPlanner {
+    private final ReadContext context;
+    private final Question question;
+    private final Address address;
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    ObjectPlanner(ReadContext context, Question question) {
+        this.context = context;
+        this.question = question;
+        this.address = question.address();
+    }
+
+    Decision decide() throws RemoteException, InterruptedException {
+        if (question.declared().isEmpty()) {
+            return planRemoval();
+        }
+        if (question.observed() instanceof Observed.Unreachable unreachable) {
+            return ProviderType.refuse(
+                    question, "Resource is unreachable", unreachable.reason(), unreachable.nextSteps());
+        }
+        if (mayBeOrphan() && !question.requested().equals(Optional.of(Change.Cause.REQUESTED))) {
+            return ProviderType.refuse(
+                    question,
+                    "Possible orphan",
+                    "an earlier apply was interrupted while the provider created it, so it may exist without skep knowing its ID",
+                    List.of(NextStep.manual("Look for the object. If it exists, run `skep state rm "
+                            + Command.quote(address.toString()) + "`, then `skep import "
+                            + Command.quote(address.toString()) + " ID`. If it does not, apply with "
+                            + Command.quote("-replace=" + address) + ".")));
+        }
+        Address provider = ProviderSession.providerOf(question.spec());
+        Entries providerSpec = question.specOf(provider);
+        Optional<ProviderObject> existing = observedObject();
+        if (!ProviderSpec.of(providerSpec).isKnown()) {
+            return planWithoutProvider(provider, providerSpec, existing.isPresent());
+        }
+        ProviderSession session = ProviderSession.open(context, provider, providerSpec, address);
+        Value config = ProviderSession.config(session.type(), question.spec());
+        note(session.client().validate(session.type(), false, config).orThrow());
+        if (existing.isPresent()) {
+            return planExisting(session, providerSpec, session.upgrade(existing.get()), config);
+        }
+        ObjectView view = session.view(question.spec());
+        Value planned = note(session.plan(Value.NOTHING, config, "")).value();
+        return decision(new Change.Create(address, view.shown(planned), false), view, planned, providerSpec);
+    }
+
+    /** A create began and left no result. One that failed has no pending serial. */
+    private boolean mayBeOrphan() {
+        return question.stored()
+                .filter(stored -> stored.status() == ResourceStatus.CREATING
+                        && stored.pendingSerial() > 0
+                        && ProviderObject.in(stored.outputs()).isEmpty())
+                .isPresent();
+    }
+
+    private Optional<ProviderObject> observedObject() {
+        return question.observed() instanceof Observed.Present present
+                ? ProviderObject.in(present.outputs())
+                : Optional.empty();
+    }
+
+    /** A create is a create whatever the provider says, so it can be planned before the provider's configuration is known. */
+    private Decision planWithoutProvider(Address provider, Entries providerSpec, boolean exists) {
+        if (exists) {
+            return ProviderType.refuse(
+                    question,
+                    "Provider configuration not known",
+                    provider + " depends on " + OpaqueValues.describeUnknown(providerSpec)
+                            + ", which this plan changes, so the provider cannot say what this resource needs",
+                    List.of(NextStep.skep("apply", "-exclude=" + provider), NextStep.skep("apply")));
+        }
+        TypeSchema type = ProviderSession.type(context.service(Providers.class), providerSpec, address);
+        ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
+        Value assumed = ProposedValues.assume(type.block(), ProviderSession.config(type, question.spec()));
+        Decision decision =
+                decision(new Change.Create(address, view.shown(assumed), false), view, assumed, providerSpec);
+        // The provider may still add defaults, so neither dependents nor the step rely on these values.
+        return new Decision(
+                decision.change(),
+                Entries.NONE,
+                List.of(new ApplyObject(
+                        address,
+                        true,
+                        question.spec(),
+                        providerSpec,
+                        List.of(),
+                        StoredSecret.of(OpaqueValues.UNKNOWN))),
+                decision.diagnostics());
+    }
+
+    private Decision planExisting(ProviderSession session, Entries providerSpec, ProviderObject prior, Value config)
+            throws RemoteException, InterruptedException {
+        ValueSchema schema = session.type().block();
+        ObjectView view = session.view(
+                question.spec(), question.stored().map(ResourceState::spec).orElse(Entries.NONE));
+        Entries before = view.of(prior.value());
+        Reply update = prior.tainted()
+                ? Reply.of(prior.value())
+                : note(session.plan(
+                        prior.value(),
+                        ConfigValues.ignoring(schema, config, prior.value(), ignoredPaths()),
+                        prior.privateData()));
+        List<String> forcing = ProposedValues.forcingReplacement(schema, prior.value(), update);
+        Optional<Change.Cause> cause = prior.tainted()
+                ? Optional.of(Change.Cause.TAINTED)
+                : forcing.isEmpty() ? question.requested() : Optional.of(Change.Cause.DIFFERENCES);
+        if (cause.isEmpty()) {
+            Change change = update.value().equals(prior.value())
+                    ? new Change.NoOp(address)
+                    : new Change.Update(
+                            address,
+                            view.shown(prior.value()),
+                            view.shown(update.value()),
+                            ObjectView.differences(before, view.of(update.value()), List.of()));
+            return decision(change, view, update.value(), providerSpec);
+        }
+        Optional<String> host = hostThatDestroysVolume(forcing);
+        if (host.isPresent()) {
+            return ProviderType.refuse(
+                    question,
+                    "Volume would be destroyed",
+                    "the provider would replace it, and erase its data, because " + String.join(", ", forcing)
+                            + " follows " + host.get(),
+                    List.of(NextStep.manual(
+                            "Give the volume a fixed value there, and give the host the same. To erase the volume, add "
+                                    + Command.quote("-replace=" + address) + ".")));
+        }
+        // The first answer still holds the old object's computed values.
+        Value planned =
+                note(session.plan(Value.NOTHING, config, update.privateData())).value();
+        return decision(
+                new Change.Replace(
+                        address,
+                        view.shown(prior.value()),
+                        view.shown(planned),
+                        ObjectView.differences(before, view.of(planned), forcing),
+                        question.lifecycle().createBeforeDestroy(),
+                        cause.get()),
+                view,
+                planned,
+                providerSpec);
+    }
+
+    /** Returns the host from which a volume takes an attribute that forces its replacement. Only the type's name tells a volume. */
+    private Optional<String> hostThatDestroysVolume(List<String> forcing) {
+        if (!address.kind().matches(".*_(volume|disk|storage)(_v\\d+)?")
+                || question.requested().equals(Optional.of(Change.Cause.REQUESTED))) {
+            return Optional.empty();
+        }
+        Entries declared = question.declared().orElseThrow().spec();
+        return OpaqueValues.origins(forcing.stream()
+                        .map(path -> declared.get(path.split("[.\\[]", 2)[0]))
+                        .toList())
+                .stream()
+                .map(Value.Origin::resource)
+                .filter(resource -> Address.parse(resource).is(Kinds.HOST))
+                .findFirst();
+    }
+
+    private List<List<String>> ignoredPaths() {
+        return question.lifecycle().ignoresAll()
+                ? List.of(List.of())
+                : question.lifecycle().ignoredPaths().stream()
+                        .map(path -> path.stream()
+                                .map(step -> step.matches("\\[\\d+]")
+                                        ? step.substring(1, step.length() - 1)
+                                        : IgnoreChanges.keyOf(step))
+                                .toList())
+                        .toList();
+    }
+
+    private Decision decision(Change change, ObjectView view, Value planned, Entries providerSpec) {
+        if (view.needsEncryption(planned) && !context.service(Providers.class).canStoreSecrets()) {
+            return ProviderType.refuseUnencrypted(question);
+        }
+        boolean creates = !(change instanceof Change.Update);
+        return new Decision(
+                change,
+                ProviderType.plannedOutputs(new ObjectView(view.schema(), List.of(question.spec())), planned),
+                change instanceof Change.NoOp
+                        ? List.of()
+                        : List.of(new ApplyObject(
+                                address,
+                                creates,
+                                question.spec(),
+                                providerSpec,
+                                creates ? List.of() : ignoredPaths(),
+                                StoredSecret.of(planned))),
+                warnings());
+    }
+
+    private Decision planRemoval() throws RemoteException, InterruptedException {
+        if (mayBeOrphan()) {
+            return Decision.of(
+                    new Change.Forget(address, "its creation was interrupted, and its ID is unknown"),
+                    List.of(Diagnostic.warning(
+                                    "Possible orphan",
+                                    address
+                                            + " may exist: an earlier apply was interrupted while the provider created it. skep cannot destroy it.")
+                            .withHint("Look for the object, and remove it by hand.")));
+        }
+        Optional<ProviderObject> prior =
+                observedObject().filter(_ -> question.removal().orElseThrow() instanceof Change.Delete);
+        if (prior.isPresent()) {
+            Address provider = prior.get().provider();
+            ProviderSession session =
+                    ProviderSession.open(context, provider, ProviderSession.refreshed(context, provider), address);
+            note(session.planDestroy(session.upgrade(prior.get())));
+        }
+        return Decision.of(question.removal().orElseThrow(), warnings());
+    }
+
+    private Reply note(Reply reply) {
+        warnings.addAll(reply.warnings());
+        return reply;
+    }
+
+    private List<Diagnostic> warnings() {
+        return warnings.stream()
+                .map(text -> Diagnostic.warning("Provider warning", question.subject() + ": " + text + "."))
+                .toList();
+    }
+}

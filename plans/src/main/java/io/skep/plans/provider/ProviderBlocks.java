@@ -1,0 +1,201 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.ProviderCatalog;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.provider.object.ConfigValues;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
+import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.provider.protocol.ValueSchema.Shape;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Labels;
+import io.skep.plans.schema.Nested;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/** Turns providers' schemas into types of block. */
+public record ProviderBlocks(Providers providers) implements ProviderCatalog {
+    @Override
+    public BlockType configuration(String source, String constraint) {
+        ProviderSchema schema = providers.schema(source, constraint);
+        return new SchemaBlock(
+                Kinds.PROVIDER,
+                schema.configuration(),
+                settings -> new ProviderSpec(source, schema.version(), settings).toEntries(),
+                List.of());
+    }
+
+    @Override
+    public BlockType resource(String source, String constraint, String type, boolean data, Address provider) {
+        ProviderSchema schema = providers.schema(source, constraint);
+        TypeSchema found = schema.type(type, data)
+                .orElseThrow(() -> new UserError("Version " + schema.version() + " of the provider " + source
+                        + " has no " + (data ? "data source" : "resource type") + " \"" + type + "\"."
+                        + (schema.typeNames(!data).contains(type)
+                                ? " Write it as a " + (data ? "resource" : "data") + " block."
+                                : NameSuggester.hint(type, schema.typeNames(data))
+                                        .map(hint -> " " + hint)
+                                        .orElse(""))));
+        return new SchemaBlock(
+                data ? Kinds.DATA : type,
+                found.block(),
+                spec -> spec.with(ProviderSession.PROVIDER, Values.text(provider.toString())),
+                List.of(provider));
+    }
+
+    /** Lets the providers check every block, without configuring them. */
+    public List<Diagnostic> validate(Topology topology) throws InterruptedException {
+        List<Diagnostic> problems = new ArrayList<>();
+        for (Resource resource : topology.resources().values()) {
+            Address address = resource.address();
+            if (address.is(Kinds.DATA) || Kinds.isProviderResource(address.kind())) {
+                String subject = address + " (" + resource.location() + "): ";
+                Entries provider = Objects.requireNonNull(
+                                topology.resources().get(ProviderSession.providerOf(resource.spec())))
+                        .spec();
+                TypeSchema type = ProviderSession.type(providers, provider, address);
+                try {
+                    Reply reply = providers
+                            .connect(ProviderSpec.of(provider).source(), Value.NOTHING)
+                            .validate(type, address.is(Kinds.DATA), ProviderSession.config(type, resource.spec()));
+                    reply.errors()
+                            .forEach(text ->
+                                    problems.add(Diagnostic.error("Invalid configuration", subject + text + ".")));
+                    reply.warnings()
+                            .forEach(
+                                    text -> problems.add(Diagnostic.warning("Provider warning", subject + text + ".")));
+                } catch (RemoteException e) {
+                    problems.add(Diagnostic.error("Provider failed", subject + ProviderType.reason(e) + "."));
+                }
+            }
+        }
+        return problems;
+    }
+
+    /**
+     * Returns a block's schema in skep's terms. It is coarser than the provider's, against which values are converted again.
+     *
+     * @param lenient whether a block may be written as an attribute, as YAML and JSON do, and a list of objects as blocks, as
+     *     providers on the older SDK allow
+     */
+    public static Schema toSchema(ValueSchema block, boolean lenient) {
+        List<Attribute> attributes = new ArrayList<>();
+        List<Nested> blocks = new ArrayList<>();
+        block.attributes().forEach((name, part) -> {
+            boolean repeated = part.shape() == Shape.LIST || part.shape() == Shape.SET;
+            ValueSchema object = repeated ? part.elements().getFirst() : part;
+            boolean canBeBlock = object.shape() == Shape.OBJECT && (part.is(Trait.BLOCK) || (lenient && repeated));
+            boolean required = part.is(Trait.REQUIRED) && !(lenient && canBeBlock);
+            if (canBeBlock) {
+                blocks.add(new Nested(name, required, repeated, Labels.NONE, toSchema(object, lenient)));
+            }
+            if (lenient || !canBeBlock) {
+                String description = (part.isReadOnly() ? "Read-only. " : "")
+                        + (part.is(Trait.SENSITIVE) ? "Sensitive. " : "")
+                        + part.description();
+                attributes.add(new Attribute(
+                        name,
+                        lenient ? new Type.Anything() : toType(part),
+                        required,
+                        Value.NOTHING,
+                        false,
+                        Optional.empty(),
+                        description.strip()));
+            }
+        });
+        return new Schema(attributes, blocks);
+    }
+
+    private static Type toType(ValueSchema schema) {
+        return switch (schema.shape()) {
+            case STRING -> new Type.Text();
+            case NUMBER -> new Type.Number(false);
+            case BOOL -> new Type.Bool();
+            case LIST, SET -> new Type.ListOf(toType(schema.elements().getFirst()), schema.shape() == Shape.LIST);
+            case MAP -> new Type.MapOf(toType(schema.elements().getFirst()), false);
+            case DYNAMIC, TUPLE, OBJECT -> new Type.Anything();
+        };
+    }
+
+    private record SchemaBlock(
+            String name, ValueSchema block, Schema schema, UnaryOperator<Entries> toSpec, List<Address> provider)
+            implements BlockType {
+        SchemaBlock(String name, ValueSchema block, UnaryOperator<Entries> toSpec, List<Address> provider) {
+            this(name, block, toSchema(block, true), toSpec, provider);
+        }
+
+        @Override
+        public boolean hasLabel() {
+            return true;
+        }
+
+        @Override
+        public List<String> outputs() {
+            return List.copyOf(block.attributes().keySet());
+        }
+
+        @Override
+        public boolean isFromProvider() {
+            return true;
+        }
+
+        @Override
+        public List<Resource> resources(EvaluatedBlock evaluated) {
+            block.attributes().forEach((name, attribute) -> {
+                try {
+                    ConfigValues.convert(
+                            ValueSchema.object(Map.of(name, attribute)),
+                            Entries.NONE.with(name, evaluated.body().get(name)),
+                            "");
+                } catch (UserError e) {
+                    evaluated
+                            .diagnostics()
+                            .error(
+                                    "Invalid attribute",
+                                    evaluated.address() + ": " + e.getMessage(),
+                                    evaluated
+                                            .sourceRanges()
+                                            .getOrDefault(
+                                                    name,
+                                                    evaluated
+                                                            .sourceRanges()
+                                                            .getOrDefault(name + "[0]", evaluated.range())));
+                }
+            });
+            if (evaluated.diagnostics().hasErrors()) {
+                return List.of();
+            }
+            SortedSet<Address> dependencies = new TreeSet<>(evaluated.dependencies());
+            dependencies.addAll(provider);
+            return List.of(new Resource(
+                    evaluated.address(),
+                    toSpec.apply((Entries) ObjectView.markSensitive(block, evaluated.body())),
+                    dependencies,
+                    evaluated.range().toString()));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Naming;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Optional;
+
+/** Every type of {@code resource} block. skep cannot search for such an object, so it exists only as far as the state knows it. */
+final class ProviderResourceType extends ProviderType implements Importing, Naming {
+    @Override
+    public String kind() {
+        return Kinds.RESOURCE;
+    }
+
+    @Override
+    public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        try {
+            Optional<ProviderObject> stored = ProviderObject.in(target.outputs());
+            if (stored.isEmpty()) {
+                return new Observed.Absent();
+            }
+            Address provider = target.desired()
+                    .map(ProviderSession::providerOf)
+                    .orElse(stored.get().provider());
+            ProviderSession session = ProviderSession.open(
+                    context, provider, ProviderSession.refreshed(context, provider), target.address());
+            return read(session, session.upgrade(stored.get()), target);
+        } catch (RemoteException | UserError e) {
+            return unreachable(e);
+        }
+    }
+
+    @Override
+    public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
+            throws InterruptedException {
+        try {
+            Address provider = ProviderSession.providerOf(target.spec());
+            ProviderSession session = ProviderSession.open(
+                    context, provider, ProviderSession.refreshed(context, provider), target.address());
+            Reply stub = session.client().importObject(session.type(), id).orThrow();
+            return Optional.of(
+                    stub.value() instanceof Nothing
+                            ? new Observed.Absent()
+                            : read(session, session.object(stub, false), target));
+        } catch (RemoteException | UserError e) {
+            return Optional.of(unreachable(e));
+        }
+    }
+
+    /** Only a reply without errors can say that the object is gone (guarantee 10). */
+    private static Observed read(ProviderSession session, ProviderObject prior, RefreshTarget target)
+            throws RemoteException, InterruptedException {
+        Reply reply = session.client()
+                .read(session.type(), prior.value(), prior.privateData())
+                .orThrow();
+        return reply.value() instanceof Nothing
+                ? new Observed.Absent()
+                : present(session.object(reply, prior.tainted())
+                        .toOutputs(session.view(target.spec()), target.outputs()));
+    }
+
+    @Override
+    public Decision decide(ReadContext context, Question question) throws InterruptedException {
+        try {
+            return new ObjectPlanner(context, question).decide();
+        } catch (RemoteException | UserError e) {
+            return refuse(question, "Provider cannot plan the change", reason(e), NextStep.of(e));
+        }
+    }
+
+    /** As in Terraform, a change between null and empty is no drift: older providers do not tell them apart. */
+    @Override
+    public List<Difference> drift(Entries storedOutputs, Entries observedOutputs) {
+        return ObjectView.differences(comparable(storedOutputs), comparable(observedOutputs), List.of()).stream()
+                .filter(difference -> !(difference.before() instanceof Nothing
+                        && difference.after().equals(Values.text(""))))
+                .toList();
+    }
+
+    private static Entries comparable(Entries outputs) {
+        return (Entries) ObjectView.withoutEmpty(ProviderObject.attributes(outputs));
+    }
+
+    @Override
+    public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,147 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.ConfigValues;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.object.ProposedValues;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.protocol.ProviderClient;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
+import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+
+/** One configured provider, as a read, a decision or a step uses it for one type. */
+record ProviderSession(Address provider, String writer, TypeSchema type, ProviderClient client) {
+    /** The key of a resource's spec that names its provider configuration. Terraform reserves it, so no attribute has it. */
+    static final String PROVIDER = "provider";
+
+    /** Returns the provider configuration that a resource's spec names. */
+    static Address providerOf(Entries spec) {
+        return Address.parse(Values.textOf(spec, PROVIDER).orElseThrow());
+    }
+
+    /** Returns a provider configuration as the refresh found it in the topology, or else in the state. */
+    static Entries refreshed(ReadContext context, Address provider) throws RemoteException {
+        return switch (context.observed(provider)) {
+            case Observed.Present present -> present.values();
+            case Observed.Unreachable unreachable -> throw new RemoteException(unreachable.reason(), false);
+            case Observed.Absent _, Observed.Foreign _ ->
+                throw new RemoteException(provider + " is neither in the topology nor in the state", false)
+                        .advising(NextStep.manual("Add the provider block again."));
+        };
+    }
+
+    static TypeSchema type(Providers providers, Entries providerSpec, Address address) {
+        ProviderSpec spec = ProviderSpec.of(providerSpec);
+        boolean data = address.is(Kinds.DATA);
+        String name = data ? address.name().substring(0, address.name().indexOf('.')) : address.kind();
+        ProviderSchema schema = spec.schema(providers);
+        return schema.type(name, data)
+                .orElseThrow(() -> new UserError("Version " + schema.version() + " of the provider " + spec.source()
+                        + " has no type " + name + ". Use a version that has it."));
+    }
+
+    /** Starts the provider unless it runs. Its configuration must be known. */
+    static ProviderSession open(ReadContext context, Address provider, Entries providerSpec, Address address)
+            throws RemoteException, InterruptedException {
+        Providers providers = context.service(Providers.class);
+        ProviderSpec spec = ProviderSpec.of(providerSpec);
+        if (!spec.isKnown()) {
+            throw new RemoteException(
+                    "the configuration of " + provider + " depends on " + OpaqueValues.describeUnknown(spec.settings())
+                            + ", which is not known yet",
+                    false);
+        }
+        ProviderSchema schema = spec.schema(providers);
+        try {
+            return new ProviderSession(
+                    provider,
+                    spec.source() + " " + schema.version(),
+                    type(providers, providerSpec, address),
+                    providers.connect(
+                            spec.source(), ConfigValues.convert(schema.configuration(), spec.settings(), "")));
+        } catch (UserError e) {
+            throw new UserError(provider + ": " + e.getMessage(), e);
+        }
+    }
+
+    static Value config(TypeSchema type, Entries spec) {
+        return ConfigValues.convert(type.block(), spec.with(PROVIDER, Value.NOTHING), "");
+    }
+
+    ObjectView view(Entries... specs) {
+        return new ObjectView(type.block(), List.of(specs));
+    }
+
+    ProviderObject object(Reply reply, boolean tainted) {
+        return new ProviderObject(
+                provider,
+                writer,
+                type.version(),
+                ProposedValues.withoutUnknown(type.block(), reply.value()),
+                reply.privateData(),
+                tainted);
+    }
+
+    /** Returns a stored object in the schema of this version of the provider. */
+    ProviderObject upgrade(ProviderObject stored) throws RemoteException, InterruptedException {
+        if (stored.schemaVersion() > type.version()) {
+            throw new RemoteException(
+                            "it was stored by " + stored.writer() + ", whose schema is newer than that of " + writer,
+                            false)
+                    .advising(
+                            NextStep.manual("Require the newer version of the provider."),
+                            NextStep.skep("init", "-upgrade"));
+        }
+        Value value = stored.writer().equals(writer)
+                ? stored.value()
+                : client.upgrade(type, stored.schemaVersion(), stored.value())
+                        .orThrow()
+                        .value();
+        if (value instanceof Nothing) {
+            throw new RemoteException(
+                    writer + " returned nothing when it upgraded the object that " + stored.writer() + " stored",
+                    false);
+        }
+        return new ProviderObject(provider, writer, type.version(), value, stored.privateData(), stored.tainted());
+    }
+
+    /** Plans a create if the prior object is null, and else an update. */
+    Reply plan(Value prior, Value config, String privateData) throws RemoteException, InterruptedException {
+        Reply planned = client.plan(
+                        type, prior, ProposedValues.propose(type.block(), prior, config), config, privateData)
+                .orThrow();
+        if (!(planned.value() instanceof Entries)) {
+            throw new RemoteException(writer + " planned no object, which is a bug in the provider", false);
+        }
+        return planned;
+    }
+
+    Reply planDestroy(ProviderObject prior) throws RemoteException, InterruptedException {
+        return client.plan(type, prior.value(), Value.NOTHING, Value.NOTHING, prior.privateData())
+                .orThrow();
+    }
+
+    /** Reads a data source. */
+    Entries readData(Entries spec, Value config, Entries earlier) throws RemoteException, InterruptedException {
+        client.validate(type, true, config).orThrow();
+        Reply reply = client.readData(type, config).orThrow();
+        if (!(reply.value() instanceof Entries)) {
+            throw new RemoteException(writer + " returned no data, which is a bug in the provider", false);
+        }
+        return object(reply, false).toOutputs(view(spec), earlier);
+    }
+}

@@ -1,0 +1,111 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.Deciding.Decision;
+import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+
+/** What the three kinds share. Their providers decide their changes, and the decisions carry the steps. */
+public abstract sealed class ProviderType implements ResourceType, Deciding
+        permits ProviderConfigType, DataSourceType, ProviderResourceType {
+    /** Returns the kinds, for the composition root. */
+    public static List<ResourceType> all() {
+        return List.of(new ProviderConfigType(), new DataSourceType(), new ProviderResourceType());
+    }
+
+    @Override
+    public Heading heading() {
+        return new Heading(30, "Provider resources");
+    }
+
+    @Override
+    public Schema schema() {
+        return Schema.EMPTY;
+    }
+
+    @Override
+    public List<String> outputNames() {
+        return List.of();
+    }
+
+    @Override
+    public List<Step> createSteps(Change.Create create, PlanContext context) {
+        return context.decidedSteps(create.address());
+    }
+
+    @Override
+    public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        return context.decidedSteps(update.address());
+    }
+
+    @Override
+    public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        return List.of(new DestroyObject(delete.address()));
+    }
+
+    @Override
+    public List<Difference> drift(Entries storedOutputs, Entries observedOutputs) {
+        return List.of();
+    }
+
+    @Override
+    public Map<String, Class<? extends Step>> stepClasses() {
+        return Map.of(
+                "ApplyObject", ApplyObject.class, "DestroyObject", DestroyObject.class, "ReadData", ReadData.class);
+    }
+
+    static Observed present(Entries outputs) {
+        return new Observed.Present((Entries) ObjectView.withoutEmpty(ProviderObject.attributes(outputs)), outputs);
+    }
+
+    static Observed unreachable(Exception failure) {
+        return new Observed.Unreachable(reason(failure), NextStep.of(failure));
+    }
+
+    static String reason(Exception failure) {
+        return FailureMessage.of(failure).replaceFirst("\\.$", "");
+    }
+
+    static Decision refuse(Question question, String summary, String reason, List<NextStep> nextSteps) {
+        return Decision.of(
+                new Change.NoOp(question.address()),
+                List.of(Diagnostic.error(summary, question.subject() + ": " + reason + ".")
+                        .with(nextSteps)));
+    }
+
+    /** Returns the refusal to store a secret in a state that is not encrypted. */
+    public static Diagnostic encryptionRequired(String subject) {
+        return Diagnostic.error(
+                        "State encryption required",
+                        subject
+                                + " has sensitive values that the state must hold in full, and the state is not encrypted.")
+                .with(
+                        NextStep.manual(
+                                "Set SKEP_STATE_PASSPHRASE, or add an encryption block to skep { state { ... } }. To encrypt a state that exists, run `skep state rekey`."));
+    }
+
+    static Decision refuseUnencrypted(Question question) {
+        return Decision.of(new Change.NoOp(question.address()), List.of(encryptionRequired(question.subject())));
+    }
+
+    /** Returns the outputs that dependents see while the plan is made. */
+    static Entries plannedOutputs(ObjectView view, Value planned) {
+        return view.of(planned).overlaidWith(Entries.NONE.with(OBJECT, Values.bool(true)));
+    }
+}

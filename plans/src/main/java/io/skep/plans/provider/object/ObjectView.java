@@ -1,0 +1,184 @@
+package io.skep.plans.provider.object;
+
+import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.provider.protocol.ValueSchema.Shape;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Later;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Value.Unique;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Shows an object as plans print it and expressions read it. The protocol carries no marks, so this class decides what is
+ * sensitive: what the schema says, each attribute that is given a secret, and then everything computed, into which a provider may
+ * copy or hash it.
+ *
+ * @param specs what the block sets now and, if there is one, what it set before
+ */
+public record ObjectView(ValueSchema schema, List<Entries> specs) {
+    /** Returns every attribute, with null for those that are not set. */
+    public Entries of(Value object) {
+        boolean derived = specs.stream().anyMatch(spec -> givesSecret(schema, spec));
+        TreeMap<String, Value> view = new TreeMap<>();
+        schema.attributes().forEach((name, attribute) -> {
+            boolean hidden = specs.stream().anyMatch(spec -> OpaqueValues.containsSecret(spec.get(name)))
+                    || (derived
+                            && attribute.is(Trait.COMPUTED)
+                            && specs.getFirst().get(name) instanceof Nothing);
+            view.put(name, expose(attribute, ValueSchema.part(object, name), hidden, derived));
+        });
+        return new Entries(view);
+    }
+
+    /** Returns the attributes that are set, for a plan to print. */
+    public Entries shown(Value object) {
+        return (Entries) withoutEmpty(of(object));
+    }
+
+    /** Returns whether storing this object, or what it becomes once it is known, stores a secret. */
+    public boolean needsEncryption(Value object) {
+        return specs.stream().anyMatch(spec -> givesSecret(schema, spec) || StoredSecret.isIn(spec))
+                || usesSensitive(schema, object);
+    }
+
+    /** Returns a spec in which plain values of sensitive attributes are secrets. */
+    public static Value markSensitive(ValueSchema schema, Value spec) {
+        if (schema.is(Trait.SENSITIVE) || schema.is(Trait.WRITE_ONLY)) {
+            return isEmpty(spec) || OpaqueValues.containsSecret(spec) || OpaqueValues.containsUnknown(spec)
+                    ? spec
+                    : StoredSecret.inSpec(spec);
+        }
+        if (!schema.is(Trait.NESTED)) {
+            return spec;
+        }
+        // One block may stand for a list of them.
+        return schema.is(Trait.BLOCK)
+                        && spec instanceof Entries
+                        && (schema.shape() == Shape.LIST || schema.shape() == Shape.SET)
+                ? markSensitive(schema.elements().getFirst(), spec)
+                : schema.map(spec, (_, inner, part) -> markSensitive(inner, part));
+    }
+
+    /** Returns the differences between two results of {@link #of}. Those that touch one of the paths force replacement. */
+    public static List<Difference> differences(Entries before, Entries after, List<String> replacePaths) {
+        List<Difference> differences = new ArrayList<>();
+        compare(before, after, "", replacePaths, differences);
+        return differences;
+    }
+
+    private static void compare(
+            Value before, Value after, String path, List<String> replacePaths, List<Difference> differences) {
+        if (before.equals(after)) {
+            return;
+        }
+        if (before instanceof Entries old && after instanceof Entries next) {
+            for (String key : new TreeSet<>(old.overlaidWith(next).entries().keySet())) {
+                String child = path.isEmpty()
+                        ? key
+                        : key.matches("[\\w-]+") ? path + "." + key : path + "[" + ValuePrinter.quote(key) + "]";
+                compare(old.get(key), next.get(key), child, replacePaths, differences);
+            }
+        } else if (before instanceof Items(var old)
+                && after instanceof Items(var next)
+                && old.size() == next.size()
+                && old.getFirst() instanceof Entries) {
+            for (int index = 0; index < old.size(); index++) {
+                compare(old.get(index), next.get(index), path + "[" + index + "]", replacePaths, differences);
+            }
+        } else {
+            boolean forces = replacePaths.stream()
+                    .map(other -> other.replaceAll("\\[\"([\\w-]+)\"]", ".$1"))
+                    .anyMatch(other -> IgnoreChanges.isWithin(path, other) || IgnoreChanges.isWithin(other, path));
+            differences.add(new Difference(path, withoutEmpty(before), withoutEmpty(after), forces));
+        }
+    }
+
+    private static Value expose(ValueSchema schema, Value value, boolean hidden, boolean derived) {
+        if (hidden || schema.is(Trait.SENSITIVE) || (derived && schema.isReadOnly())) {
+            Value plain = plain(schema, value, (inner, part) -> plain(inner, part));
+            return OpaqueValues.containsUnknown(plain)
+                    ? OpaqueValues.UNKNOWN
+                    : isEmpty(plain) ? plain : StoredSecret.of(plain);
+        }
+        return plain(schema, value, (inner, part) -> expose(inner, part, false, derived));
+    }
+
+    private static Value plain(ValueSchema schema, Value value) {
+        return plain(schema, value, ObjectView::plain);
+    }
+
+    /** Converts one level of a value to the form that expressions expect. */
+    private static Value plain(ValueSchema schema, Value value, BiFunction<ValueSchema, Value, Value> parts) {
+        if (schema.shape() == Shape.DYNAMIC && value instanceof Entries typed) {
+            return plain(ValueSchema.ofType(typed.get("type")), typed.get("value"), parts);
+        }
+        Map<String, Value> mapped = new LinkedHashMap<>();
+        schema.keys(value)
+                .forEach(key ->
+                        mapped.put(key, parts.apply(schema.part(key).orElseThrow(), ValueSchema.part(value, key))));
+        if (!(value instanceof Items)) {
+            return value instanceof Entries ? Entries.of(mapped) : value;
+        }
+        Items items = new Items(List.copyOf(mapped.values()));
+        return schema.shape() == Shape.SET
+                        && schema.elements().getFirst().shape() == Shape.STRING
+                        && items.items().stream().allMatch(Text.class::isInstance)
+                ? new Unique(new TreeSet<>(OpaqueValues.texts(items).toList()))
+                : items;
+    }
+
+    private static boolean givesSecret(ValueSchema schema, Value spec) {
+        List<String> keys = schema.is(Trait.NESTED) ? schema.keys(spec) : List.of();
+        return !schema.is(Trait.WRITE_ONLY)
+                && (keys.isEmpty()
+                        ? StoredSecret.isGuessable(spec)
+                        : keys.stream()
+                                .anyMatch(key ->
+                                        givesSecret(schema.part(key).orElseThrow(), ValueSchema.part(spec, key))));
+    }
+
+    private static boolean usesSensitive(ValueSchema schema, Value value) {
+        if (schema.is(Trait.WRITE_ONLY) || isEmpty(value)) {
+            return false;
+        }
+        if (value instanceof Later) {
+            return schema.is(Trait.SENSITIVE)
+                    || Stream.concat(schema.attributes().values().stream(), schema.elements().stream())
+                            .anyMatch(inner -> usesSensitive(inner, value));
+        }
+        return schema.is(Trait.SENSITIVE)
+                || schema.keys(value).stream()
+                        .anyMatch(key -> usesSensitive(schema.part(key).orElseThrow(), ValueSchema.part(value, key)));
+    }
+
+    /** Leaves out the attributes that are null or an empty collection, at any depth. */
+    public static Value withoutEmpty(Value value) {
+        Value mapped = OpaqueValues.mapElements(value, ObjectView::withoutEmpty);
+        if (!(mapped instanceof Entries(var entries))) {
+            return mapped;
+        }
+        TreeMap<String, Value> kept = new TreeMap<>(entries);
+        kept.values().removeIf(part -> !(part instanceof Text) && isEmpty(part));
+        return new Entries(kept);
+    }
+
+    private static boolean isEmpty(Value value) {
+        return value.equals(Values.text("")) || OpaqueValues.leaves(value).allMatch(Nothing.class::isInstance);
+    }
+}

@@ -1,0 +1,80 @@
+package io.skep.plans.provider.object;
+
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.Deciding;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Masked;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An object as the state stores it, in the output {@link Deciding#OBJECT}. Only the provider reads it. The resource's other
+ * outputs are its {@link ObjectView}.
+ *
+ * @param provider the provider configuration that manages it
+ * @param writer the source and version of the provider that wrote it
+ * @param tainted whether its creation failed, so that it must be replaced
+ */
+public record ProviderObject(
+        Address provider, String writer, long schemaVersion, Value value, String privateData, boolean tainted) {
+    private static final long FORMAT = 1;
+
+    /** Returns the object in a resource's outputs. There is none until a create has returned. */
+    public static Optional<ProviderObject> in(Entries outputs) {
+        if (!(StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored)) {
+            return Optional.empty();
+        }
+        if (Values.longOf(stored, "format").orElse(0L) != FORMAT) {
+            throw new UserError("A newer version of skep stored this provider's object. Use that version.");
+        }
+        return Optional.of(new ProviderObject(
+                Address.parse(Values.textOf(stored, "provider").orElseThrow()),
+                Values.textOf(stored, "writer").orElseThrow(),
+                Values.longOf(stored, "schema_version").orElseThrow(),
+                stored.get("attributes"),
+                Values.textOf(stored, "private").orElseThrow(),
+                Values.boolOf(stored, "tainted").orElseThrow()));
+    }
+
+    /**
+     * Returns the resource's outputs. The digest covers what a configuration can set, so a counter or a time stamp that moves at
+     * each read makes no plan stale.
+     *
+     * @param earlier the outputs so far, of which those that are no longer set are removed
+     */
+    public Entries toOutputs(ObjectView view, Entries earlier) {
+        Entries stored = Entries.of(Map.of(
+                "format", Values.number(FORMAT),
+                "provider", Values.text(provider.toString()),
+                "writer", Values.text(writer),
+                "schema_version", Values.number(schemaVersion),
+                "attributes", value,
+                "private", Values.text(privateData),
+                "tainted", Values.bool(tainted)));
+        String digest = Sha256.hex(ValuePrinter.print(ConfigValues.configurable(view.schema(), value))
+                + ValuePrinter.print(ValueSchema.part(value, "id")));
+        return removing(earlier)
+                .overlaidWith(Entries.NONE
+                        .updatedWith(view.of(value))
+                        .with(
+                                Deciding.OBJECT,
+                                new Masked(digest, StoredSecret.of(stored).source())));
+    }
+
+    /** Returns the outputs that remove these. */
+    public static Entries removing(Entries outputs) {
+        return (Entries) OpaqueValues.mapElements(outputs, _ -> Value.NOTHING);
+    }
+
+    /** Returns the attributes among a resource's outputs. */
+    public static Entries attributes(Entries outputs) {
+        return Entries.NONE.updatedWith(outputs.with(Deciding.OBJECT, Value.NOTHING));
+    }
+}
