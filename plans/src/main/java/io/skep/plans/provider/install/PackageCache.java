@@ -63,11 +63,13 @@ final class PackageCache {
     private final Path shared;
     private final Path fallback;
     private final PackageHashes hashes;
+    private final Consumer<String> progress;
 
-    PackageCache(Path topologyDirectory, Map<String, String> environment) {
+    PackageCache(Path topologyDirectory, Map<String, String> environment, Consumer<String> progress) {
+        this.progress = progress;
         this.shared = HomeDirectory.cacheDirectory(environment).toAbsolutePath().resolve("providers");
         this.fallback = topologyDirectory.toAbsolutePath().resolve(".skep/providers");
-        this.hashes = new PackageHashes(shared.resolve(".hashes"));
+        this.hashes = new PackageHashes(shared.resolve(".hashes"), progress);
     }
 
     /** Returns the builds of a release whose files are as they were unpacked. */
@@ -89,11 +91,11 @@ final class PackageCache {
     UnpackedPackage open(ProviderRelease release, Path path) throws IOException {
         return Files.isDirectory(path)
                 ? new UnpackedPackage(release, path, List.of(hashes.h1(path)))
-                : add(release, new LocalZip(path, List.of("zh:" + hashes.sha256(path))), _ -> {});
+                : add(release, new LocalZip(path, List.of("zh:" + hashes.sha256(path))));
     }
 
     /** Returns the build that has one of the archive's checksums, or else unpacks it. Runs that add a release take turns. */
-    UnpackedPackage add(ProviderRelease release, Archive archive, Consumer<String> progress) throws IOException {
+    UnpackedPackage add(ProviderRelease release, Archive archive) throws IOException {
         Optional<UnpackedPackage> cached = cached(release, archive);
         if (cached.isPresent()) {
             return cached.get();
@@ -135,7 +137,8 @@ final class PackageCache {
                     && expected.stream().noneMatch(sum -> sum.startsWith("h1:") || sum.equals("zh:" + zipDigest))) {
                 throw corrupt(release);
             }
-            String hash = unzip(release, zip, files);
+            SortedMap<String, String> digests = unzip(release, zip, files);
+            String hash = PackageHashes.h1(digests);
             UnpackedPackage unpacked = new UnpackedPackage(release, files, List.of(hash, "zh:" + zipDigest));
             if (!unpacked.matches(expected)) {
                 throw corrupt(release);
@@ -146,6 +149,9 @@ final class PackageCache {
             if (intact(release, entry).isEmpty()) {
                 LocalDirectory.deleteRecursively(entry);
                 AtomicFile.moveIntoPlace(work.resolve("new"), entry);
+                for (Map.Entry<String, String> file : digests.entrySet()) {
+                    hashes.remember(entry.resolve(FILES, file.getKey()), file.getValue());
+                }
             }
             return intact(release, entry).orElseThrow(() -> new IOException(entry + " differs from what was unpacked"));
         } finally {
@@ -159,8 +165,8 @@ final class PackageCache {
                 NextStep.manual("Run `skep init` again. If the error persists, report it to the server's operator."));
     }
 
-    /** Returns the {@code h1:} hash. All files become executable, because Java does not reveal their modes. */
-    private static String unzip(ProviderRelease release, Path zip, Path target) throws IOException {
+    /** Returns the SHA-256 digests by name. All files become executable, because Java does not reveal their modes. */
+    private SortedMap<String, String> unzip(ProviderRelease release, Path zip, Path target) throws IOException {
         SortedMap<String, String> digests = new TreeMap<>();
         try (ZipFile archive = new ZipFile(zip.toFile())) {
             for (ZipEntry entry : archive.stream().toList()) {
@@ -170,6 +176,9 @@ final class PackageCache {
                 }
                 Files.createDirectories(entry.isDirectory() ? file : file.resolveSibling(""));
                 if (!entry.isDirectory()) {
+                    if (entry.getSize() > PackageHashes.LARGE) {
+                        progress.accept("Unpacking " + release + " (" + (entry.getSize() >> 20) + " MiB)...");
+                    }
                     MessageDigest digest = Digests.start("SHA-256");
                     try (InputStream in = new DigestInputStream(archive.getInputStream(entry), digest);
                             FileOutputStream out = new FileOutputStream(file.toFile())) {
@@ -187,7 +196,7 @@ final class PackageCache {
                             + e.getMessage() + ".",
                     e);
         }
-        return PackageHashes.h1(digests);
+        return digests;
     }
 
     private Optional<UnpackedPackage> intact(ProviderRelease release, Path entry) {

@@ -10,16 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Base64;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Computes the checksums of a lock file. A package can exceed a gigabyte, so each file's digest is remembered in a
  * directory for as long as the file's size, inode and times stay the same.
  */
-record PackageHashes(Path directory) {
+record PackageHashes(Path directory, Consumer<String> progress) {
+
+    /** The size from which work on a file is long enough to report. */
+    static final long LARGE = 50 << 20;
 
     /** File times advance in ticks, so a file that is younger than this could change again without a trace. */
     private static final long TICK_MILLIS = 20;
@@ -47,21 +50,36 @@ record PackageHashes(Path directory) {
     }
 
     String sha256(Path file) throws IOException {
-        long now = System.currentTimeMillis();
-        Map<String, Object> stat = new TreeMap<>(Files.readAttributes(file, "unix:size,ino,lastModifiedTime,ctime"));
-        Path memo = directory.resolve(Sha256.hex(file.toAbsolutePath().toString()));
-        String remembered = read(memo);
-        String prefix = stat + " ";
-        if (remembered.startsWith(prefix) && remembered.length() == prefix.length() + 64) {
-            return remembered.substring(prefix.length());
+        String stamp = stamp(file);
+        String remembered = read(memoOf(file));
+        if (remembered.startsWith(stamp) && remembered.length() == stamp.length() + 64) {
+            return remembered.substring(stamp.length());
+        }
+        boolean settled = Files.getAttribute(file, "unix:ctime") instanceof FileTime changed
+                && changed.toMillis() < System.currentTimeMillis() - TICK_MILLIS;
+        if (Files.size(file) > LARGE) {
+            progress.accept("Computing the checksum of " + file.getFileName() + "...");
         }
         try (InputStream content = Files.newInputStream(file)) {
             String digest = Digests.hex("SHA-256", content);
-            if (stat.get("ctime") instanceof FileTime changed && changed.toMillis() < now - TICK_MILLIS) {
-                remember(memo, prefix + digest);
+            if (settled) {
+                write(memoOf(file), stamp + digest);
             }
             return digest;
         }
+    }
+
+    /** Remembers the digest of a file that skep has just written. */
+    void remember(Path file, String digest) throws IOException {
+        write(memoOf(file), stamp(file) + digest);
+    }
+
+    private Path memoOf(Path file) throws IOException {
+        return directory.resolve(Sha256.hex(file.toRealPath().toString()));
+    }
+
+    private static String stamp(Path file) throws IOException {
+        return new TreeMap<>(Files.readAttributes(file, "unix:size,ino,lastModifiedTime,ctime")) + " ";
     }
 
     private static String read(Path memo) {
@@ -73,7 +91,7 @@ record PackageHashes(Path directory) {
     }
 
     /** A partial write has the wrong length, and is ignored. */
-    private void remember(Path memo, String text) {
+    private void write(Path memo, String text) {
         try {
             Files.createDirectories(directory);
             Files.writeString(memo, text);

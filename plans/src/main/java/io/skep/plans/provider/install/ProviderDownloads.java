@@ -97,7 +97,7 @@ final class ProviderDownloads {
             }
         };
         return new Obtained(
-                cache.add(release, archive, progress),
+                cache.add(release, archive),
                 vouched ? offer.allPlatforms() : List.of(),
                 origin + offer.signer().map(key -> ", signed with key " + key).orElse(", without a signature"));
     }

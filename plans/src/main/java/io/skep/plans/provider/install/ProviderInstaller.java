@@ -61,7 +61,7 @@ public final class ProviderInstaller {
         this.progress = progress;
         this.downloads = downloads;
         this.mirror = FilesystemMirror.of(directory, environment);
-        this.cache = new PackageCache(directory, environment);
+        this.cache = new PackageCache(directory, environment, progress);
     }
 
     /**

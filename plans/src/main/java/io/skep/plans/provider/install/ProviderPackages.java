@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Finds the provider packages that are on this machine. It never uses the network. Thread-safe. */
 public final class ProviderPackages {
@@ -20,9 +21,14 @@ public final class ProviderPackages {
     private final PackageCache cache;
 
     public ProviderPackages(Path topologyDirectory, Map<String, String> environment) {
+        this(topologyDirectory, environment, _ -> {});
+    }
+
+    /** Reports when it first hashes or unpacks a large package of the filesystem mirror, which can take many seconds. */
+    public ProviderPackages(Path topologyDirectory, Map<String, String> environment, Consumer<String> progress) {
         this.directory = topologyDirectory;
         this.mirror = FilesystemMirror.of(topologyDirectory, environment);
-        this.cache = new PackageCache(topologyDirectory, environment);
+        this.cache = new PackageCache(topologyDirectory, environment, progress);
     }
 
     /**

@@ -19,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -174,6 +176,13 @@ final class RegistryClient {
                 try {
                     return attempt(link, reader, MAX_REDIRECTS);
                 } catch (IOException e) {
+                    if (e instanceof SSLHandshakeException && e.getCause() instanceof CertificateException) {
+                        throw new UserError(
+                                "Cannot verify the TLS certificate of " + link + ": " + e.getMessage(),
+                                e,
+                                NextStep.manual("To trust a private certificate authority, set"
+                                        + " SKEP_JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE."));
+                    }
                     String failure = "Cannot download " + link + ": "
                             + (e instanceof ConnectException ? "the server is unreachable" : e.getMessage()) + ".";
                     if (backoff.isExhausted()) {
