@@ -22,6 +22,7 @@ prepare_fast_tests() {
     ready_key_reader
     ready_git
     command -v restic >/dev/null 2>&1 || install_packages "restic, against which the backup scripts are tested," restic
+    ready_providers random local tls restapi
 }
 
 # An engine that answers, and Testcontainers without its helper images from the Internet.
@@ -41,11 +42,17 @@ prepare_lab() {
 
 # unpack_conda_program PACKAGE SHA256 SIZE DIRECTORY PROGRAM: puts a static program of conda-forge into DIRECTORY/bin.
 unpack_conda_program() {
-    local package=$1 sha256=$2 size=$3 directory=$4 tool
+    unpack_conda_path "$1" "$2" "$3" "$4" "bin/$5"
+}
+
+# unpack_conda_path PACKAGE SHA256 SIZE DIRECTORY PATH: replaces DIRECTORY/PATH with that file or directory of a package of conda-forge.
+unpack_conda_path() {
+    local package=$1 sha256=$2 size=$3 directory=$4 path=$5 tool
     local url=${SKEP_CONDA_FORGE:-https://conda.anaconda.org/conda-forge}/linux-64/$package.conda
     [ ! -e "$directory/$package" ] || return 0
-    rm -rf "$directory"
-    mkdir -p "$directory/bin"
+    # The marks of other versions go too, because their files do.
+    rm -rf "${directory:?}/$path" "$directory/${package%-*-*}"-*
+    mkdir -p "$directory"
     for tool in curl unzip zstd; do
         command -v "$tool" >/dev/null 2>&1 || install_packages "A tool that downloads or unpacks $package" "$tool" ca-certificates
     done
@@ -53,7 +60,7 @@ unpack_conda_program() {
     curl --fail --location --silent --show-error --retry 3 --output "$directory/download" "$url" ||
         stop "cannot download $url. Run the command again."
     [ "$(sha256sum <"$directory/download" | cut -d ' ' -f 1)" = "$sha256" ] || stop "the checksum of $url is not $sha256."
-    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" "bin/$5" ||
+    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" "$path" ||
         stop "cannot unpack $directory/download."
     rm "$directory/download"
     touch "$directory/$package"
@@ -93,6 +100,57 @@ ready_s3_server() {
         mkdir -p "$directory/bin"
         ln -sf "$(command -v weed)" "$directory/bin/weed"
     fi
+}
+
+# ready_providers NAME...: adds Terraform providers to a filesystem mirror. AWS has a mirror of its own, because of its size.
+ready_providers() {
+    local name pin directory
+    [ "$(uname -sm)" = "Linux x86_64" ] || {
+        for name in "$@"; do
+            directory=$(provider_directory "$name")/plugins
+            [ -d "$directory/registry.terraform.io/hashicorp/$name" ] ||
+                stop "the tests need the Terraform provider $name. Unpack it into $directory/registry.terraform.io/hashicorp/$name/VERSION/OS_ARCH."
+        done
+        return
+    }
+    for name in "$@"; do
+        case $name in
+        aws) pin=(6.46.0-h520bb56_0 63a69da2df254f8d5c4ce76162ad9b1f56f065877875d35cf95828fa5e6af7a7 "315 MB") ;;
+        dns) pin=(3.5.0-h520bb56_0 8e1678252960bc648008bb2bdbfdaaf4ab975375e7806e8bd1ca80454db03a28 "14 MB") ;;
+        docker) pin=(4.2.0-h520bb56_0 78877e364ac9cd2828a773269bb9dae8df09953395e33439764dbf10963f8dd8 "36 MB") ;;
+        local) pin=(2.9.0-h520bb56_0 d06723ca6a61c5fc4259156af0c9788b5c5ca09bce9a343d9700f35114826c92 "11 MB") ;;
+        postgresql) pin=(1.26.0-h520bb56_1 5df2cd9c3c5c0429ee9ef3a0b92ca37906cb39314a646df5731304da902b10db "16 MB") ;;
+        random) pin=(3.9.0-h520bb56_0 d502e018529db6294116ccee3cbae32208364ff47daaa02008ec9b773bfb255b "11 MB") ;;
+        restapi) pin=(3.0.0-h520bb56_0 51b505a64314e4b077f1ba779aae9249ee755e8d42ffda55ea78b6dfefa7c23c "13 MB") ;;
+        tls) pin=(4.3.0-h520bb56_0 e6cc20d5f59e3862ed8cdbb2f7d3dcd5e87ac66dd4150bb5b7d839a6bfb9502b "12 MB") ;;
+        *) stop "no version of the provider $name is pinned." ;;
+        esac
+        unpack_conda_path "terraform-provider-$name-${pin[0]}" "${pin[1]}" "${pin[2]}" "$(provider_directory "$name")" \
+            "plugins/registry.terraform.io/hashicorp/$name"
+    done
+}
+
+provider_directory() {
+    if [ "$1" = aws ]; then echo "${home:?}/target/providers-aws"; else echo "${home:?}/target/providers"; fi
+}
+
+# OpenTofu, with whose plans and states those of skep are compared.
+ready_opentofu() {
+    local directory=${home:?}/target/providers
+    if [ "$(uname -sm)" = "Linux x86_64" ]; then
+        unpack_conda_program opentofu-1.11.5-ha770c72_0 e960bb0f76a530a78c50a36f9e4cbfc69c64dcf2162382a1d250afa7f8dca27b "29 MB" "$directory" tofu
+    else
+        command -v tofu >/dev/null 2>&1 || stop "the tests need tofu. Install OpenTofu 1.11 or later."
+        mkdir -p "$directory/bin"
+        ln -sf "$(command -v tofu)" "$directory/bin/tofu"
+    fi
+}
+
+ready_name_server() {
+    # Only root has named on the PATH.
+    PATH=$PATH:/usr/sbin
+    { command -v named && command -v dig && command -v nsupdate; } >/dev/null 2>&1 ||
+        install_packages "BIND, against which the dns provider is tested," bind9 bind9-dnsutils
 }
 
 ready_node() {
@@ -138,6 +196,12 @@ prepare_area() {
     case $1 in
     backends | volumes) ready_s3_server ;;
     clouds) bin/cloud-init-image.sh >/dev/null ;;
+    providers)
+        prepare_area clouds
+        ready_providers dns postgresql docker aws
+        ready_opentofu
+        ready_name_server
+        ;;
     systems)
         bin/lab-image.sh bullseye >/dev/null
         bin/scripted-image.sh sid >/dev/null
