@@ -2,6 +2,7 @@ package io.skep.plans.provider;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.runtime.Redactor;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.HomeDirectory;
@@ -17,6 +18,7 @@ import io.skep.plans.provider.protocol.ProviderLauncher.Program;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.text.value.Value;
@@ -28,6 +30,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -71,6 +75,16 @@ public final class InstalledProviders implements Providers {
         this.progress = progress;
     }
 
+    /** Returns the version of each provider that a state uses, by source address. */
+    public static SortedMap<String, String> versionsIn(State state) {
+        SortedMap<String, String> versions = new TreeMap<>();
+        state.resources().values().stream()
+                .filter(resource -> resource.address().kind().equals(Kinds.PROVIDER))
+                .map(resource -> ProviderSpec.of(resource.spec()))
+                .forEach(spec -> versions.putIfAbsent(spec.source(), spec.version()));
+        return versions;
+    }
+
     @Override
     public ProviderSchema schema(String source, String constraint) {
         ProviderSchema schema = select(source, constraint);
@@ -93,7 +107,7 @@ public final class InstalledProviders implements Providers {
         try {
             Plugin plugin = plugins.get(source);
             if (plugin == null) {
-                ProviderPackage found = new ProviderPackages(directory, environment)
+                ProviderPackage found = new ProviderPackages(directory, environment, progress)
                         .find(ProviderSource.parse(source), VersionConstraint.parse(constraint));
                 plugin = launcher.get().open(program(found));
                 plugins.put(source, plugin);

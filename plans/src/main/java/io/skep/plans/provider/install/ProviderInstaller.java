@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -77,22 +78,47 @@ public final class ProviderInstaller {
         List<Pin> changed = new ArrayList<>();
         constraints.forEach((source, texts) -> {
             Optional<Pin> previous = ProviderLock.read(directory).pin(source);
-            try {
-                Pin pin = install(source, VersionConstraint.allOf(texts), previous);
-                if (!previous.equals(Optional.of(pin))) {
-                    changed.add(pin);
-                }
-            } catch (IOException e) {
-                throw ProviderPackages.failure("install", source, e);
+            Pin pin = install(source, VersionConstraint.allOf(texts), previous);
+            if (!previous.equals(Optional.of(pin))) {
+                changed.add(pin);
             }
         });
         if (policy != PinPolicy.READ_ONLY && !changed.isEmpty()) {
-            ProviderLock.update(directory, changed);
-            progress.accept("Wrote " + ProviderLock.FILE + ". Commit it, so that everyone uses the same providers.");
+            write(changed);
         }
     }
 
-    private Pin install(ProviderSource source, VersionConstraint constraint, Optional<Pin> previous)
+    /** Returns whether the lock file has a provider besides these. If it has, the state may still use that one. */
+    public boolean locksMoreThan(Set<String> required) {
+        List<String> addresses = required.stream()
+                .flatMap(source -> ProviderSource.parse(source).addresses().stream())
+                .toList();
+        return !addresses.containsAll(ProviderLock.read(directory).addresses());
+    }
+
+    /** Installs a provider that only the state uses. The lock file changes only if an upgrade finds another version there. */
+    public void installForState(ProviderSource source, String version) {
+        Optional<Pin> previous = ProviderLock.read(directory).pin(source);
+        Pin pin = install(source, VersionConstraint.parse(version), previous);
+        if (previous.filter(locked -> !locked.version().equals(pin.version())).isPresent()) {
+            write(List.of(pin));
+        }
+    }
+
+    private void write(List<Pin> changed) {
+        ProviderLock.update(directory, changed);
+        progress.accept("Wrote " + ProviderLock.FILE + ". Commit it, so that everyone uses the same providers.");
+    }
+
+    private Pin install(ProviderSource source, VersionConstraint constraint, Optional<Pin> previous) {
+        try {
+            return installAndPin(source, constraint, previous);
+        } catch (IOException e) {
+            throw ProviderPackages.failure("install", source, e);
+        }
+    }
+
+    private Pin installAndPin(ProviderSource source, VersionConstraint constraint, Optional<Pin> previous)
             throws IOException {
         ProviderVersion version = select(source, constraint, previous);
         ProviderRelease release = new ProviderRelease(source, version);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Terraform's dependency lock file. An edit changes one block, and leaves other blocks and comments as they are. */
@@ -85,6 +86,10 @@ final class ProviderLock {
         } catch (IOException e) {
             throw new UserError("Cannot read " + FILE + ": " + UserFiles.reason(e) + ".", e);
         }
+    }
+
+    Set<String> addresses() {
+        return blocks.keySet();
     }
 
     Optional<Pin> pin(ProviderSource source) {

@@ -55,7 +55,12 @@ public final class ProviderPackages {
                 String wanted = version.map(String::valueOf).orElse(constraint.toString());
                 throw new UserError(
                         "Provider " + (source + " " + wanted).strip() + " is not installed." + mirror.describe(source),
-                        NextStep.skep("init"));
+                        pin.isPresent() || constraint.exact().isEmpty()
+                                ? List.of(NextStep.skep("init"))
+                                : List.of(
+                                        NextStep.manual("If only the state still uses " + source
+                                                + ", add it to required_providers."),
+                                        NextStep.skep("init")));
             }
             return builds.stream()
                     .filter(build -> build.matches(pin.map(Pin::hashes).orElse(List.of())))

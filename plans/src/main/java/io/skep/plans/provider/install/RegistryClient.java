@@ -30,7 +30,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLHandshakeException;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -176,12 +176,13 @@ final class RegistryClient {
                 try {
                     return attempt(link, reader, MAX_REDIRECTS);
                 } catch (IOException e) {
-                    if (e instanceof SSLHandshakeException && e.getCause() instanceof CertificateException) {
+                    if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                            .anyMatch(CertificateException.class::isInstance)) {
                         throw new UserError(
                                 "Cannot verify the TLS certificate of " + link + ": " + e.getMessage(),
                                 e,
-                                NextStep.manual("To trust a private certificate authority, set"
-                                        + " SKEP_JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE."));
+                                NextStep.manual("To trust a private certificate authority, see"
+                                        + " docs/guides/provider-installation.md#private-registries."));
                     }
                     String failure = "Cannot download " + link + ": "
                             + (e instanceof ConnectException ? "the server is unreachable" : e.getMessage()) + ".";

@@ -37,7 +37,7 @@ import org.bouncycastle.openpgp.operator.bc.BcPGPKeyPair;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A provider registry on loopback, which also serves its packages as a network mirror under {@code /mirror}. */
-public final class FakeProviderRegistry implements AutoCloseable {
+final class FakeProviderRegistry implements AutoCloseable {
 
     static final String OTHER_PLATFORM = "zh:" + "ab".repeat(32);
 
@@ -51,7 +51,7 @@ public final class FakeProviderRegistry implements AutoCloseable {
     private final Map<String, List<String>> versions = new HashMap<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-    public FakeProviderRegistry() throws IOException {
+    FakeProviderRegistry() throws IOException {
         server.createContext("/", exchange -> {
             try (exchange) {
                 String path = exchange.getRequestURI().getPath();
@@ -67,12 +67,12 @@ public final class FakeProviderRegistry implements AutoCloseable {
         json("/.well-known/terraform.json", Map.of("providers.v1", "/v1/"));
     }
 
-    public String host() {
+    String host() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** Publishes a signed release of {@code NAMESPACE/TYPE}, whose executable holds its version. */
-    public void publish(String name, String version) {
+    void publish(String name, String version) {
         publish(
                 name,
                 version,

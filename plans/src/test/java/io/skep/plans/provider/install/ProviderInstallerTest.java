@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -237,5 +238,24 @@ class ProviderInstallerTest extends InstallationFixture {
         }
         runs.forEach(CompletableFuture::join);
         assertThat(registry.requests).containsOnlyOnce(ZIP);
+    }
+
+    @Test
+    void a_provider_that_only_the_state_uses_changes_the_lock_file_only_on_an_upgrade() throws IOException {
+        registry.publish("hashicorp/dns", "2.0.0");
+        init(PinPolicy.KEEP, "> 1");
+        String locked = Files.readString(lock);
+        useCache("other");
+        ProviderInstaller installer = installer(directory, PinPolicy.KEEP);
+        ProviderSource dns = ProviderSource.parse("dns");
+        assertThat(installer.locksMoreThan(Set.of("dns"))).isFalse();
+        assertThat(installer.locksMoreThan(Set.of("tls"))).isTrue();
+
+        installer.installForState(dns, "2.0.0");
+        assertThat(find("= 2.0.0").executable()).hasContent("2.0.0");
+        assertThat(error(() -> installer.installForState(dns, "1.0.0"))).contains("[init, -upgrade]");
+        assertThat(lock).hasContent(locked);
+        installer(directory, PinPolicy.UPGRADE).installForState(dns, "1.0.0");
+        assertThat(find("= 1.0.0").hash()).isEqualTo(H1);
     }
 }

@@ -29,14 +29,16 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /**
- * Writes an initial topology, from an example or for existing machines, or installs the modules of an existing one.
+ * Writes an initial topology, from an example or for existing machines, or installs the modules and providers of an existing one.
  * Connects to no host and overwrites no topology file.
  */
 @Command(
         name = "init",
         description = {
-            "Create a topology, or fetch the Git modules of an existing one.",
-            "Beside a topology, it fetches the Git modules and pins them in skep.lock. Without Git modules, plan needs no init.",
+            "Create a topology, or install its modules and providers.",
+            "Beside a topology, it fetches Git modules and providers, and pins them in skep.lock and .terraform.lock.hcl.",
+            "Providers come from SKEP_PLUGIN_DIR, then from SKEP_PLUGIN_MIRROR or their registry. TF_TOKEN_host holds a token.",
+            "A provider without a signing key is installed only if SKEP_UNSIGNED_PROVIDERS lists it.",
             "A new topology comes from an example or lists existing hosts. It overwrites no file. An example adds its patterns to .gitignore."
         },
         footer = {

@@ -11,29 +11,37 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.git.ModuleInstaller;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.provider.InstalledProviders;
+import io.skep.plans.provider.install.ProviderInstaller;
+import io.skep.plans.provider.install.ProviderSource;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code skep init} does beside a topology: it fetches and pins the Git modules. */
+/** What {@code skep init} does beside a topology: it fetches and pins the Git modules and the providers. */
 final class InitModules {
     static final Set<String> OPTIONS = Set.of("--upgrade", "--lockfile", "--input");
 
     private static final Pattern REMOTE_SOURCE =
-            Pattern.compile("source\"?\\s*[=:]\\s*\"?(\\w+:|[\\w.-]+@|[\\w-]+\\.[a-z]+/)");
+            Pattern.compile("required_providers|source\"?\\s*[=:]\\s*\"?(\\w+:|[\\w.-]+@|[\\w-]+\\.[a-z]+/)");
 
-    @Option(names = "--upgrade", description = "Pin each Git module to the commit that its ref names now.")
+    @Option(
+            names = "--upgrade",
+            description = "Select the newest allowed providers, and the commit that each Git module's ref names now.")
     private boolean upgrade;
 
     @Option(
             names = "--lockfile",
             paramLabel = "readonly",
-            description = "Never change skep.lock, and fail if it does not pin a Git module.")
+            description = "Never change a lock file, and fail if a Git module or a provider is not in one.")
     private @Nullable String lockfile;
 
     @Option(
@@ -57,17 +65,25 @@ final class InitModules {
         }
         Diagnostics problems = new Diagnostics();
         TopologyReader reader = new TopologyReader(context.components().get().blocks(), environment, problems);
-        Optional<ModuleLock> lock = new ModuleInstaller(skep.directory(), environment, policy, line -> {
-                    context.out().println(line);
-                    context.out().flush();
-                })
-                .install(reader);
+        Consumer<String> progress = line -> {
+            context.out().println(line);
+            context.out().flush();
+        };
+        Optional<ModuleLock> lock =
+                new ModuleInstaller(skep.directory(), environment, policy, progress).install(reader);
         if (lock.isPresent()) {
-            context.out()
-                    .println((lock.get().commits().isEmpty()
-                                    ? "This directory has a topology without Git modules, so skep needs no init."
-                                    : "The modules are ready.")
-                            + " Run: " + skep.invocation() + " plan");
+            ProviderInstaller installer = new ProviderInstaller(skep.directory(), environment, policy, progress);
+            installer.install(reader.requiredProviders());
+            Map<String, String> removed = providersOnlyInState(
+                    skep, installer, reader.requiredProviders().keySet());
+            removed.forEach((source, version) -> installer.installForState(ProviderSource.parse(source), version));
+            boolean modules = !lock.get().commits().isEmpty();
+            String summary = !reader.requiredProviders().isEmpty() || !removed.isEmpty()
+                    ? "The " + (modules ? "modules and " : "") + "providers are ready."
+                    : modules
+                            ? "The modules are ready."
+                            : "This directory has a topology without Git modules or providers, so skep needs no init.";
+            context.out().println(summary + " Run: " + skep.invocation() + " plan");
             return Optional.of(ExitCode.SUCCESS);
         }
         DiagnosticRenderer renderer = new DiagnosticRenderer(
@@ -77,6 +93,7 @@ final class InitModules {
         // Earlier releases exited with 0 beside any topology. One that does not parse can only be searched as text.
         if (problems.hasErrors()
                 && !needsTopology()
+                && reader.requiredProviders().isEmpty()
                 && Files.notExists(skep.directory().resolve(ModuleLock.FILE))
                 && reader.files().stream()
                         .noneMatch(file -> REMOTE_SOURCE.matcher(file.text()).find())) {
@@ -89,6 +106,23 @@ final class InitModules {
         skep.advice().addErrors(problems.list());
         skep.advice().print(context.err());
         return problems.hasErrors() ? Optional.of(ExitCode.FAILED) : Optional.empty();
+    }
+
+    /** The state may be remote or encrypted, so it is read only if the lock file suggests that a provider was removed. */
+    private static Map<String, String> providersOnlyInState(
+            SkepCommand skep, ProviderInstaller installer, Set<String> required) {
+        Map<String, String> versions = new TreeMap<>();
+        try {
+            if (installer.locksMoreThan(required)) {
+                skep.state().map(InstalledProviders::versionsIn).ifPresent(versions::putAll);
+            }
+        } catch (UserError | UncheckedIOException e) {
+            skep.context()
+                    .err()
+                    .println("Warning: Cannot check whether the state needs more providers. " + e.getMessage());
+        }
+        versions.keySet().removeAll(required);
+        return versions;
     }
 
     /** Returns whether an option was given that makes sense only beside a topology. */
