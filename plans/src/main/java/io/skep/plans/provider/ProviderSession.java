@@ -72,7 +72,7 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
                     spec.source() + " " + schema.version(),
                     type(providers, providerSpec, address),
                     providers.connect(
-                            spec.source(), ConfigValues.convert(schema.configuration(), spec.settings(), "")));
+                            spec.source(), ConfigValues.convert(schema.configuration(), spec.settings(), ""), address));
         } catch (UserError e) {
             throw new UserError(provider + ": " + e.getMessage(), e);
         }

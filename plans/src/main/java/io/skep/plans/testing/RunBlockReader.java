@@ -47,7 +47,7 @@ final class RunBlockReader {
                 block.title(),
                 body,
                 Set.of("command", "expect_failures"),
-                Set.of("variables", "plan_options", "world", "assert"),
+                Set.of("variables", "plan_options", "world", "assert", ValueOverride.RESOURCE, ValueOverride.DATA),
                 problems::add);
         return new TestRun(
                 block.labels().getFirst().text(),
@@ -65,7 +65,8 @@ final class RunBlockReader {
                         .toList(),
                 readList(body, "expect_failures").stream()
                         .map(element -> new Expectation(literalText(element), element.range()))
-                        .toList());
+                        .toList(),
+                ValueOverride.readAll(body, problems));
     }
 
     private PlanOptions readPlanOptions(Block options) {
@@ -136,7 +137,7 @@ final class RunBlockReader {
         return List.of();
     }
 
-    private static String literalText(Expression expression) {
+    static String literalText(Expression expression) {
         return switch (expression) {
             case Literal.Text(String text, var _) -> text;
             case TemplateWrap wrap -> ExpressionPrinter.print(wrap.inner());

@@ -99,7 +99,7 @@ public final class RunEvaluation {
 
     /** Returns whether an expectation refers to the resource. */
     boolean refersTo(Expectation expectation, Address resource) {
-        return parseAddress(expectation)
+        return parseAddress(expectation.text())
                 .filter(address -> kindsOf(address.kind())
                         .map(address::as)
                         .anyMatch(candidate -> candidate.equals(resource) || candidate.equals(resource.block())))
@@ -112,9 +112,9 @@ public final class RunEvaluation {
                 types.stream().filter(type -> type.name().equals(blockType)).flatMap(type -> type.kinds().stream()));
     }
 
-    private static Optional<Address> parseAddress(Expectation expectation) {
+    static Optional<Address> parseAddress(String text) {
         try {
-            return Optional.of(Address.parse(expectation.text()));
+            return Optional.of(Address.parse(text));
         } catch (IllegalArgumentException _) {
             return Optional.empty(); // TestReferenceValidator reports invalid names.
         }

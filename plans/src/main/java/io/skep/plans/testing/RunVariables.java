@@ -5,6 +5,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.OpaqueValues;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Evaluates the variable values that a test file sets. Values in a run override those at file level. */
 public final class RunVariables {
@@ -52,6 +55,27 @@ public final class RunVariables {
             evaluate(attribute, scope).ifPresent(value -> inputs.add(toInput(attribute, value)));
         }
         return inputs;
+    }
+
+    /** Returns the values that a run's overrides fix for each address. Later blocks take precedence, and a run's come last. */
+    public Function<Address, Entries> overrides(TestFile file, TestRun run, Entries runOutputs) {
+        Scope scope = Scope.ofValues(Map.of("run", runOutputs));
+        List<Map.Entry<Address, Entries>> fixed = new ArrayList<>();
+        Stream.concat(file.overrides().stream(), run.overrides().stream())
+                .forEach(override -> evaluate(override.values(), scope).ifPresent(value -> {
+                    if (value instanceof Entries values) {
+                        fixed.add(Map.entry(override.target(), values));
+                    } else {
+                        problems.error(
+                                "Invalid attribute",
+                                "\"values\" must be an object, such as { id = \"one\" }.",
+                                override.values().expression().range());
+                    }
+                }));
+        return address -> fixed.stream()
+                .filter(entry -> entry.getKey().includes(address))
+                .map(Map.Entry::getValue)
+                .reduce(Entries.NONE, Entries::overlaidWith);
     }
 
     private static VariableInput toInput(AttributeSyntax attribute, Value value) {

@@ -9,12 +9,15 @@ import java.util.List;
  *
  * @param document the parsed source, named by its path relative to the topology directory
  * @param variables the variable values that apply to every run
+ * @param overrides the values of mocked providers that apply to every run
  * @param runs the runs, in execution order
  */
-public record TestFile(Document document, List<AttributeSyntax> variables, List<TestRun> runs) {
+public record TestFile(
+        Document document, List<AttributeSyntax> variables, List<ValueOverride> overrides, List<TestRun> runs) {
 
     public TestFile {
         variables = List.copyOf(variables);
+        overrides = List.copyOf(overrides);
         runs = List.copyOf(runs);
     }
 

@@ -141,6 +141,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         private static final BlockShapes SHAPES = BlockShapes.of(Map.of(
                 "variables",
                 UNLABELED,
+                ValueOverride.RESOURCE,
+                UNLABELED,
+                ValueOverride.DATA,
+                UNLABELED,
                 "run",
                 BlockShape.of(
                         1,
@@ -150,6 +154,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
                                 "plan_options",
                                 UNLABELED,
                                 "world",
+                                UNLABELED,
+                                ValueOverride.RESOURCE,
+                                UNLABELED,
+                                ValueOverride.DATA,
                                 UNLABELED,
                                 "assert",
                                 UNLABELED)))));
@@ -168,13 +176,19 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
         private TestFile toTestFile(Document document) {
             Body body = document.body();
-            AllowedNames.check("A test file", body, Set.of(), Set.of("variables", "run"), problems::add);
+            AllowedNames.check(
+                    "A test file",
+                    body,
+                    Set.of(),
+                    Set.of("variables", "run", ValueOverride.RESOURCE, ValueOverride.DATA),
+                    problems::add);
             List<Block> runs =
                     body.blocks("run").stream().filter(this::checkHasName).toList();
             rejectDuplicateNames(runs);
             return new TestFile(
                     document,
                     readVariables(body),
+                    ValueOverride.readAll(body, problems),
                     runs.stream()
                             .map(block -> new RunBlockReader(problems, block).read())
                             .toList());

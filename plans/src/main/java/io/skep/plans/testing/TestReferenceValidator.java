@@ -5,6 +5,7 @@ import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestRun.Expectation;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
@@ -61,6 +62,20 @@ public final class TestReferenceValidator {
                 evaluation.report(unknownName(expectation));
             }
         }
+    }
+
+    /** Reports each override whose target a run's topology does not have. A count of 0 is a reason, so it is only a warning. */
+    public void validateOverrides(TestFile file, TestRun run, RunEvaluation evaluation) {
+        Set<Address> declared = topology.resources().keySet();
+        Stream.concat(file.overrides().stream(), run.overrides().stream())
+                .filter(override -> declared.stream().noneMatch(override.target()::includes))
+                .forEach(override -> evaluation.report(errorWithSuggestion(
+                                "Override has no effect",
+                                "The topology of this run has no " + override.target() + ".",
+                                override.range(),
+                                override.target().toString(),
+                                declared.stream().map(Address::toString).toList())
+                        .asWarning()));
     }
 
     private Collection<String> variableNames() {

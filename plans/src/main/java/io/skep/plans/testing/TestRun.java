@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param worldBlock the {@code world} block, with events that happen to the hosts before the run
  * @param assertions the assertions, in source order
  * @param expectedFailures the expected failures
+ * @param overrides values for this run only, which override those of the file
  */
 public record TestRun(
         String name,
@@ -27,7 +28,8 @@ public record TestRun(
         PlanOptions options,
         Optional<Block> worldBlock,
         List<Assertion> assertions,
-        List<Expectation> expectedFailures) {
+        List<Expectation> expectedFailures,
+        List<ValueOverride> overrides) {
 
     /** An {@code assert} block: a condition that must be true, and the error message to show if it is not. */
     public record Assertion(Expression condition, Expression message) {}
@@ -40,6 +42,7 @@ public record TestRun(
 
     public TestRun {
         variables = List.copyOf(variables);
+        overrides = List.copyOf(overrides);
         assertions = List.copyOf(assertions);
         expectedFailures = List.copyOf(expectedFailures);
     }

@@ -6,6 +6,7 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -36,7 +37,13 @@ final class CopyAdapter {
     SortedMap<Address, Resource> adapt(SortedMap<Address, Resource> real) {
         SortedMap<Address, Rehearsable> kept = new TreeMap<>();
         for (Address address : real.keySet()) {
-            if (!(types.of(address) instanceof Rehearsable kind)) {
+            if (Kinds.isFromProvider(address.kind())) {
+                if (!address.is(Kinds.PROVIDER)) {
+                    differences.add(
+                            address,
+                            "The copy has no provider resources or data sources. Their unknown values are stand-ins.");
+                }
+            } else if (!(types.of(address) instanceof Rehearsable kind)) {
                 context(address).leaveOut();
             } else if (kind.isCopied(context(address))) {
                 kept.put(address, kind);

@@ -115,6 +115,10 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
     private Optional<Resource> configured(Address address) {
         Resource planned = plan.desired().get(address);
         return Optional.ofNullable(topology.resources().get(address))
+                .map(resource -> planned == null || Kinds.isFromProvider(address.kind())
+                        ? resource
+                        : resource.withSpec(
+                                (Entries) new ProviderStandIns(resolver).replace(resource.spec(), planned.spec())))
                 .map(resource -> planned != null && resource.spec().get("image") instanceof Value.Text
                         ? resource.withSpec(
                                 resource.spec().with("image", planned.spec().get("image")))

@@ -2,6 +2,7 @@ package io.skep.cli.rehearsal;
 
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -50,8 +51,9 @@ final class PlaceholderSecrets {
         Resource configured = change.topology().resources().getOrDefault(address, resource);
         Resource result = resource.withSpec((Entries) replace(spec, configured.spec()));
         // A build needs its real secrets. It runs on this machine, and the image does not keep them.
+        // A provider's secret would be stored in full, though, and the copy's state is not encrypted.
         Value buildSecrets = address.kind().equals(ImageType.KIND) ? spec.get(ImageSchema.SECRETS) : Value.NOTHING;
-        if (!(buildSecrets instanceof Value.Nothing)) {
+        if (!(buildSecrets instanceof Value.Nothing) && !StoredSecret.isIn(change.resolve(buildSecrets))) {
             result = result.withSpec(result.spec().with(ImageSchema.SECRETS, change.resolve(buildSecrets)));
         }
         if (!result.equals(resource)) {

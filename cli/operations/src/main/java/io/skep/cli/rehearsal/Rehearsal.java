@@ -31,6 +31,7 @@ import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.ImagePlacement;
@@ -303,7 +304,8 @@ public final class Rehearsal {
 
     private static Stream<Address> changedBy(Plan plan) {
         return plan.changes().stream()
-                .filter(planned -> !(planned instanceof Change.NoOp))
+                .filter(planned ->
+                        !(planned instanceof Change.NoOp) && !planned.address().is(Kinds.DATA))
                 .map(Change::address);
     }
 }

@@ -25,6 +25,7 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hcl.syntax.Documents;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.AssertionCheck;
 import io.skep.plans.testing.RunEvaluation;
 import io.skep.plans.testing.RunVariables;
@@ -57,6 +58,7 @@ final class TestRunExecutor {
     private Optional<LoadedTopology> loadedTopology = Optional.empty();
     private Optional<Topology> topology = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
+    private Map<Address, Observed> observed = Map.of();
 
     /**
      * Creates an executor for one run.
@@ -87,13 +89,15 @@ final class TestRunExecutor {
     TestRunResult execute(TestFile file, List<VariableInput> cliVariables) throws InterruptedException {
         Diagnostics problems = new Diagnostics();
         List<VariableInput> inputs = new ArrayList<>(cliVariables);
-        inputs.addAll(new RunVariables(skep.directory(), problems).resolve(file, run, runOutputs));
+        RunVariables values = new RunVariables(skep.directory(), problems);
+        inputs.addAll(values.resolve(file, run, runOutputs));
+        sandbox.override(values.overrides(file, run, runOutputs));
         problems.forEach(evaluation::report);
         Optional<State> priorState = sandbox.state();
         Optional<TestSnapshot> snapshot = Optional.empty();
         if (evaluation.canContinue()) {
             try {
-                snapshot = runPhases(inputs);
+                snapshot = runPhases(file, inputs);
             } catch (UserError | StalePlanException e) {
                 evaluation.report(Diagnostic.error("Run aborted", String.valueOf(e.getMessage()), run.range()));
             }
@@ -118,7 +122,7 @@ final class TestRunExecutor {
      * Loads, plans and applies the topology. Returns the values that are known afterward, or empty if the run ended
      * early.
      */
-    private Optional<TestSnapshot> runPhases(List<VariableInput> inputs) throws InterruptedException {
+    private Optional<TestSnapshot> runPhases(TestFile file, List<VariableInput> inputs) throws InterruptedException {
         LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
         loadedTopology = Optional.of(loaded);
         reportVariableErrors(loaded);
@@ -131,8 +135,10 @@ final class TestRunExecutor {
             failIfApplyWasSkipped("variable validation");
             return Optional.empty();
         }
-        new TestReferenceValidator(topology.get(), loaded.reader(), loaded.policies())
-                .validateExpectations(run.expectedFailures(), evaluation);
+        TestReferenceValidator validator =
+                new TestReferenceValidator(topology.get(), loaded.reader(), loaded.policies());
+        validator.validateExpectations(run.expectedFailures(), evaluation);
+        validator.validateOverrides(file, run, evaluation);
         injectEvents(topology.get(), loaded, expressions.get());
         if (!evaluation.canContinue()) {
             return Optional.empty();
@@ -192,7 +198,8 @@ final class TestRunExecutor {
 
     private Optional<Plan> createPlan(OperationContext context, Topology desired, LoadedTopology loaded)
             throws InterruptedException {
-        PlanResult planResult = new PlanOperation(context).run(desired, run.options());
+        PlanResult planResult =
+                new PlanOperation(context).run(desired, run.options(), refresh -> observed = refresh.observed());
         List<Diagnostic> checkFailures = planResult.plan().stream()
                 .flatMap(createdPlan -> createdPlan.metadata().checks().stream())
                 .flatMap(check -> CheckResults.failures(check).stream())
@@ -242,7 +249,7 @@ final class TestRunExecutor {
             Topology desired, LoadedTopology loaded, ExpressionSession expressions, Plan createdPlan) {
         TestSnapshot snapshot = run.applies()
                 ? TestSnapshot.fromState(desired, loaded.resolver(), sandbox.state())
-                : TestSnapshot.fromPlan(desired, loaded.resolver(), sandbox.state(), createdPlan);
+                : TestSnapshot.fromPlan(desired, loaded.resolver(), sandbox.state(), createdPlan, observed);
         if (run.options().mode() != PlanOptions.Mode.DESTROY) {
             for (Check check : snapshot.checks()) {
                 List<Diagnostic> failures = CheckResults.failures(check);

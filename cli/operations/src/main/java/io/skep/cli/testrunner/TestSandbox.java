@@ -13,7 +13,10 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.provider.MockProviders;
 import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +26,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
- * The simulated hosts and the state that the runs of one test file share. A sandbox starts empty and is deleted when it
+ * The simulated hosts, the mocked providers and the state that the runs of one test file share. A sandbox starts empty and is deleted when it
  * is closed.
  *
  * <p>Runs are deterministic: simulated time advances only during waits, and only one operation executes at a time.
@@ -42,13 +46,16 @@ final class TestSandbox implements AutoCloseable {
     private final SimulatedFleet fleet;
     private final Components components;
     private final StateStore stateStore;
+    private final Providers providers;
+    private volatile Function<Address, Entries> overrides = _ -> Entries.NONE;
 
     /**
      * Creates an empty sandbox in a temporary directory.
      *
      * @param testFileName the name of the test file; the same name always produces the same simulation
+     * @param schemas the providers to mock
      */
-    TestSandbox(String testFileName, Components realComponents) {
+    TestSandbox(String testFileName, Components realComponents, Providers schemas) {
         this.testFileName = testFileName;
         try {
             this.directory = Files.createTempDirectory("skep-test");
@@ -58,7 +65,8 @@ final class TestSandbox implements AutoCloseable {
         this.fleet = SimulatedFleet.inMemory(dataDirectory(), clock, faults);
         fleet.omitHardware();
         fleet.simulate(realComponents.resourceTypes());
-        this.components = realComponents.simulateAllHosts(fleet);
+        this.providers = new MockProviders(schemas, address -> overrides.apply(address));
+        this.components = realComponents.simulateAllHosts(fleet).with(providers);
         this.stateStore = new LocalStateStore(dataDirectory(), components.types(), clock);
     }
 
@@ -97,7 +105,12 @@ final class TestSandbox implements AutoCloseable {
                 1,
                 Duration.ZERO,
                 new Redactor(),
-                Providers.NONE);
+                providers);
+    }
+
+    /** Sets the values that mocked providers return from now on. */
+    void override(Function<Address, Entries> values) {
+        overrides = values;
     }
 
     /** Returns the current state. */

@@ -5,16 +5,20 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Condition;
+import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,17 +45,32 @@ final class TestSnapshot {
 
     /**
      * Returns a snapshot after planning, in which the outputs of resources that will be created or replaced are
-     * unknown.
+     * unknown, except for what their providers have planned.
      */
-    static TestSnapshot fromPlan(Topology topology, ValueResolver resolver, Optional<State> state, Plan plan) {
+    static TestSnapshot fromPlan(
+            Topology topology,
+            ValueResolver resolver,
+            Optional<State> state,
+            Plan plan,
+            Map<Address, Observed> observed) {
         TreeMap<Address, Change> changes = new TreeMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
         Function<Address, Entries> priorOutputs = resourceOutputs(state);
         return new TestSnapshot(topology, new DeferredValues(resolver, address -> switch (changes.get(address)) {
+            case Change.NoOp _
+            when address.is(Kinds.DATA) && observed.get(address) instanceof Observed.Present read -> read.outputs();
+            case Change.Create create when Kinds.isFromProvider(address.kind()) -> planned(create.after());
+            case Change.Update update when Kinds.isFromProvider(address.kind()) -> planned(update.after());
+            case Change.Replace replace when Kinds.isFromProvider(address.kind()) -> planned(replace.after());
             case null -> priorOutputs.apply(address);
             case Change.NoOp _, Change.Update _ -> priorOutputs.apply(address);
             case Change.Create _, Change.Replace _, Change.Delete _, Change.Forget _ -> Entries.NONE;
         }));
+    }
+
+    /** A provider plans the whole object, so an attribute that it leaves out is null. */
+    private static Entries planned(Entries after) {
+        return after.with(Deciding.OBJECT, Values.bool(true));
     }
 
     private static Function<Address, Entries> resourceOutputs(Optional<State> state) {

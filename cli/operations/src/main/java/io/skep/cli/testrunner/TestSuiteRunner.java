@@ -42,7 +42,7 @@ public final class TestSuiteRunner {
         for (TestFile file : files) {
             reporter.started(file);
             try (TestSandbox sandbox =
-                    new TestSandbox(file.name(), skep.context().components().get())) {
+                    new TestSandbox(file.name(), skep.context().components().get(), skep.providers())) {
                 TestFileRunner runner = new TestFileRunner(skep, cliVariables, reporter, planValue, file, sandbox);
                 runner.run();
                 totals = totals.plus(runner.totals());

@@ -2,6 +2,7 @@ package io.skep.plans.provider.protocol;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 
 /** The providers of one run. Nothing is started before it is needed. Thread-safe. */
@@ -37,6 +38,12 @@ public interface Providers extends AutoCloseable {
      * @param config null for a provider that only validates
      */
     ProviderClient connect(String source, Value config) throws RemoteException, InterruptedException;
+
+    /** Like {@link #connect(String, Value)}, for calls about one resource or data source, which the protocol does not name. */
+    default ProviderClient connect(String source, Value config, Address subject)
+            throws RemoteException, InterruptedException {
+        return connect(source, config);
+    }
 
     /** Returns whether the state and saved plans are encrypted, and so may hold what is sensitive. */
     default boolean canStoreSecrets() {

@@ -33,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
         name = "test",
         description = {
             "Run *.skeptest.hcl files against simulated hosts.",
-            "Tests never use real hosts, regardless of the topology's drivers. Exits with 1 if a test fails."
+            "Tests never use real hosts, regardless of the topology's drivers, and providers are mocked. Exits with 1 if a test fails."
         },
         footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
 public final class TestCommand implements Callable<Integer> {

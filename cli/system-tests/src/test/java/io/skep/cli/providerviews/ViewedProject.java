@@ -1,0 +1,77 @@
+package io.skep.cli.providerviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.fake.FakePace;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A topology with an encrypted state that uses the real providers {@code local} and {@code random}. */
+final class ViewedProject {
+    private static final String REQUIREMENTS = """
+            terraform {
+              required_providers {
+                local  = { source = "hashicorp/local" }
+                random = { source = "hashicorp/random" }
+              }
+            }
+            """;
+
+    final Map<String, String> environment = new HashMap<>();
+    private final Path directory;
+    private final FakePace clock = new FakePace();
+
+    ViewedProject(Path directory) {
+        this.directory = directory;
+        Path target = Path.of(System.getProperty("skep.home"), "target");
+        environment.put("SKEP_PLUGIN_DIR", target.resolve("providers/plugins").toString());
+        environment.put("XDG_CACHE_HOME", target.resolve("provider-views-cache").toString());
+        environment.put("SKEP_STATE_PASSPHRASE", "a passphrase for a test");
+    }
+
+    void topology(String blocks) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), REQUIREMENTS + blocks);
+    }
+
+    void edit(String from, String to) throws IOException {
+        String text = Files.readString(directory.resolve("main.hcl"));
+        assertThat(text).contains(from);
+        Files.writeString(directory.resolve("main.hcl"), text.replace(from, to));
+    }
+
+    /** Returns all that a command prints, and checks its exit code. */
+    String run(int exitCode, String... arguments) {
+        return run(new StringWriter(), "", exitCode, arguments);
+    }
+
+    String run(StringWriter output, String input, int exitCode, String... arguments) {
+        List<String> all = new ArrayList<>(List.of("-chdir=" + directory));
+        all.addAll(List.of(arguments));
+        PrintWriter printer = new PrintWriter(output);
+        int exit = Main.run(
+                all,
+                new CommandContext(
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                        printer,
+                        printer,
+                        environment,
+                        _ -> Terminal.NONE,
+                        clock,
+                        Components::real));
+        assertThat(exit).as("%s%n%s", all, output).isEqualTo(exitCode);
+        return output.toString();
+    }
+}
