@@ -20,7 +20,11 @@ class WeightTest {
             "jdk.internal.net.http.",
             "software.amazon.",
             "com.google.cloud.",
-            "org.jclouds.");
+            "org.jclouds.",
+            "io.grpc.",
+            "io.netty.",
+            "io.skep.plans.provider.install.",
+            "io.skep.plans.provider.object.");
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "validate"})

@@ -102,7 +102,14 @@ final class ObjectPlanner {
                     "Provider configuration not known",
                     provider + " depends on " + OpaqueValues.describeUnknown(providerSpec)
                             + ", which this plan changes, so the provider cannot say what this resource needs",
-                    List.of(NextStep.skep("apply", "-exclude=" + provider), NextStep.skep("apply")));
+                    List.of(
+                            NextStep.skep(
+                                    "apply",
+                                    OpaqueValues.origins(List.of(providerSpec)).stream()
+                                            .map(origin -> "-target=" + origin.resource())
+                                            .distinct()
+                                            .toList()),
+                            NextStep.skep("apply")));
         }
         TypeSchema type = ProviderSession.type(context.service(Providers.class), providerSpec, address);
         ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
@@ -140,7 +147,11 @@ final class ObjectPlanner {
                 ? Optional.of(Change.Cause.TAINTED)
                 : forcing.isEmpty() ? question.requested() : Optional.of(Change.Cause.DIFFERENCES);
         if (cause.isEmpty()) {
+            // An update without differences only settles a change that was interrupted.
             Change change = update.value().equals(prior.value())
+                            && question.stored()
+                                    .filter(ResourceState::isPending)
+                                    .isEmpty()
                     ? new Change.NoOp(address)
                     : new Change.Update(
                             address,

@@ -24,9 +24,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts an attribute value to the canonical form of its type, or reports what was expected and what was found.
- * Unknown values pass through unchanged. A sensitive value is converted and stays sensitive, and error messages never
- * show it.  Callers must run the conversion again once unknown values have been computed during apply.
+ * Converts an attribute value to the canonical form of its type, or reports what was expected and what was found. An
+ * unknown value is converted once it is known. A sensitive value is converted and stays sensitive, and error messages
+ * never show it.
  */
 public final class AttributeConversion {
 
@@ -35,6 +35,9 @@ public final class AttributeConversion {
 
     /** The source expression of a secret that its conversion changed. Stored in plans and states. */
     public static final String CONVERSION = "skep::convert_attribute(value, type)";
+
+    /** The source expression of an unknown value that must be converted once it is known. Stored in plans and states. */
+    public static final String LATE_CONVERSION = "skep::convert_unknown(value, type)";
 
     private static final Pattern MODULE_PREFIX =
             Pattern.compile("^(?:module\\.[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?\\.)+");
@@ -82,6 +85,29 @@ public final class AttributeConversion {
                 new Diagnostics());
     }
 
+    /** Performs the conversion that a {@link #LATE_CONVERSION} source describes. Null leaves the attribute unset. */
+    public static Optional<Value> finish(Entries captured, SourceRange range, Diagnostics diagnostics) {
+        Value value = captured.get("value");
+        return value instanceof Value.Nothing
+                ? Optional.of(value)
+                : convert(
+                        value,
+                        parseType(Values.textOf(captured, "type").orElseThrow()),
+                        "the value",
+                        range,
+                        diagnostics);
+    }
+
+    /** A provider's outputs may have any type. skep's own are strings, except for ports. */
+    private static boolean mayNeedConversion(Value.Later later) {
+        return later.origins().stream()
+                .anyMatch(origin -> origin.output().equals("port")
+                        || MODULE_PREFIX
+                                .matcher(origin.resource())
+                                .replaceFirst("")
+                                .matches("(data\\.|[\\w-]+_).*"));
+    }
+
     private static Value.Source conversionSource(Secret secret, Type type) {
         return new Value.Source(
                 CONVERSION, Entries.NONE.with("value", secret).with("type", Values.text(formatType(type))));
@@ -122,6 +148,16 @@ public final class AttributeConversion {
                 && OpaqueValues.containsSecret(later.source().captured())) {
             diagnostics.add(sensitiveNotAllowed(path, range));
             return Optional.empty();
+        }
+        if (value instanceof Value.Later later
+                && !isReference
+                && !(type instanceof Type.Anything)
+                && mayNeedConversion(later)) {
+            return Optional.of(new Value.Later(
+                    new Value.Source(
+                            LATE_CONVERSION,
+                            Entries.NONE.with("value", later).with("type", Values.text(formatType(type)))),
+                    later.origins()));
         }
         if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);

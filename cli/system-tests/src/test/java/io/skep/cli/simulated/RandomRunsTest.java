@@ -99,6 +99,11 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_with_the_objects_of_a_provider() throws Exception {
+        runSeries(new Series("providing", ProviderScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }

@@ -58,7 +58,7 @@ public record Scenario(List<Operation> operations) {
                     onKill.run();
                 }
                 Optional<Violation> violation = checkInvariants(invariants, trial, result);
-                Optional<Operation> consent = AdviceWorks.consentToEmptyVolumes(result);
+                Optional<Operation> consent = AdviceWorks.advisedConsent(result);
                 if (violation.isEmpty() && consent.isPresent()) {
                     violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
                 }
@@ -102,7 +102,7 @@ public record Scenario(List<Operation> operations) {
             if (violation.isPresent()) {
                 return violation;
             }
-            Optional<Operation> consent = AdviceWorks.consentToEmptyVolumes(result);
+            Optional<Operation> consent = AdviceWorks.advisedConsent(result);
             if (consent.isPresent()) {
                 violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
                 if (violation.isPresent()) {

@@ -5,6 +5,9 @@ import io.skep.cli.simulated.TopologyShape;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.provider.FakeCloudProvider;
+import io.skep.plans.provider.ProviderBlocks;
+import io.skep.plans.simulated.Fate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ final class ParsedShapes {
     private static Topology parse(String text) {
         Diagnostics problems = new Diagnostics();
         Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
+                .withProviders(new ProviderBlocks(new FakeCloudProvider(Fate.NONE)))
                 .read(DIRECTORY, Map.of("main.hcl", text), Map.of(), List.of());
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(text + problems.list());

@@ -33,7 +33,7 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
@@ -80,6 +80,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final DisruptionMonitor disruptions;
     private final VolumeMonitor volumes;
     private final ForeignNetworks foreignNetworks;
+    private final FakeCloudProvider provider = new FakeCloudProvider(new ProviderInterceptor());
     private final CompetingProcess rival = new CompetingProcess();
     private final List<String> messages = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -159,6 +160,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public VolumeMonitor volumes() {
         return volumes;
+    }
+
+    public FakeCloudProvider provider() {
+        return provider;
     }
 
     public MemoryStore store() {
@@ -394,7 +399,7 @@ public final class SimulationHarness implements AutoCloseable {
                 1,
                 Duration.ZERO,
                 new Redactor(),
-                Providers.NONE);
+                provider);
     }
 
     private void onEvent(Event event) {
@@ -432,6 +437,22 @@ public final class SimulationHarness implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Kills the process before or after a provider's call, and injects the faults of hosts there too. */
+    private final class ProviderInterceptor implements Fate {
+        @Override
+        public void before(String location, String request) throws RemoteException, InterruptedException {
+            life.onEvent();
+            writeCount += request.equals("look") ? 0 : 1;
+            faults.before(location, request);
+        }
+
+        @Override
+        public void after(String location, String request) throws RemoteException, InterruptedException {
+            faults.after(location, request);
+            life.onEvent();
         }
     }
 

@@ -205,7 +205,9 @@ final class StepGraphBuilder {
         for (Address dependency :
                 inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet())) {
             List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
-            link(dependencyDestroy, destroy);
+            if (!outlivesReplacement(address, dependency)) {
+                link(dependencyDestroy, destroy);
+            }
             if (isChangedInPlace(address)) {
                 deposedAddresses
                         .getOrDefault(dependency, List.of())
@@ -229,6 +231,22 @@ final class StepGraphBuilder {
             List<Node> destroy = destroySteps.getOrDefault(deposed, List.of());
             link(destroy, createOrUpdate);
         }
+    }
+
+    /**
+     * Returns whether a deposed instance stays until its dependency has been destroyed and created again, because its successor
+     * needs the new one. For example, a secret holds the old password until there is a secret with the new one.
+     */
+    private boolean outlivesReplacement(Address address, Address dependency) {
+        Address current = address.withoutDeposedSuffix();
+        return (address.isDeposed() || isCreateBeforeDestroy(address))
+                && context.change(dependency) instanceof Change.Replace
+                && !isCreateBeforeDestroy(dependency)
+                && createOrUpdateSteps.containsKey(current)
+                && Sequencing.of(type(current)).waitsFor(context.change(dependency))
+                && inputs.desired(current)
+                        .filter(resource -> resource.dependencies().contains(dependency))
+                        .isPresent();
     }
 
     private boolean isCreateBeforeDestroy(Address address) {

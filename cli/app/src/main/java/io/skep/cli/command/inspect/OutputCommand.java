@@ -6,13 +6,18 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.diff.OutputView;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.plan.PlanJsonValues;
+import io.skep.plans.core.config.eval.ExpressionResolver;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -64,7 +69,21 @@ public final class OutputCommand implements Callable<Integer> {
                 : OutputView.renderAll(outputs);
     }
 
-    private void print(String outputName, Value value) {
+    /** A secret that a provider generated is in the encrypted state, and exists nowhere else. */
+    private Value revealIfStored(Value value) {
+        try {
+            return StoredSecret.isIn(value)
+                    ? OpaqueValues.reveal(
+                            new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), Functions.in(skep.directory()))
+                                    .resolve(value))
+                    : value;
+        } catch (UserError _) {
+            return value; // It needs a sensitive variable too.
+        }
+    }
+
+    private void print(String outputName, Value stored) {
+        Value value = raw || json ? revealIfStored(stored) : stored;
         if ((raw || json) && value instanceof Value.Masked) {
             throw new UserError(
                     "Output \"" + outputName + "\" is sensitive, so its value is not stored. To compute it, run"
@@ -85,8 +104,7 @@ public final class OutputCommand implements Callable<Integer> {
                                             + " For a list or map, run `skep output -json " + outputName + "`.")));
             skep.context().out().flush();
         } else {
-            skep.context()
-                    .out()
+            (value.equals(stored) ? skep.context().out() : skep.context().dataOut())
                     .println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
         }
     }

@@ -28,7 +28,7 @@ public final class AdviceWorks {
     /** A secret that is not in the topology, so that only the swarm has it. */
     private static final String SECRET = "only-copy";
 
-    private static final Pattern REPLACE = Pattern.compile("-replace=(volume\\.\\w+)");
+    private static final Pattern REPLACE = Pattern.compile("-replace=((?:volume|fake_object)\\.\\w+)");
 
     private final SimulatedWorld world;
     private Set<String> swarmsOnDisk = Set.of();
@@ -48,10 +48,10 @@ public final class AdviceWorks {
         this.world = world;
     }
 
-    /** Returns the apply that a plan advises when it is refused because volumes are lost. */
-    public static Optional<Operation> consentToEmptyVolumes(SimulationHarness.RunResult refused) {
+    /** Returns the apply that a plan advises when it is refused because volumes are lost, or objects may be orphans. */
+    public static Optional<Operation> advisedConsent(SimulationHarness.RunResult refused) {
         String volumes = refused.planDiagnostics().stream()
-                .filter(text -> text.startsWith(VolumeMonitor.LOST))
+                .filter(text -> text.startsWith(VolumeMonitor.LOST) || text.startsWith(ProviderObjectsTracked.ORPHAN))
                 .flatMap(text -> REPLACE.matcher(text).results())
                 .map(match -> match.group(1))
                 .distinct()

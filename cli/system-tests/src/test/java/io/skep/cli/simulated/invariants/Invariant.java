@@ -28,6 +28,7 @@ public interface Invariant {
                 new QuorumHeld(),
                 new GoalReached(),
                 new SettingsOnHosts(),
+                new ProviderObjectsTracked(),
                 new NothingMoreToDo(),
                 new NoSecretsExposed(),
                 new OnlyPlannedSteps(),

@@ -161,14 +161,24 @@ public final class ExpressionResolver {
                 .flatMap(parsed -> switch (source.expression()) {
                     case AttributeConversion.CONVERSION ->
                         AttributeConversion.repeat(captured, parsed.range()).map(value -> new Secret(value, source));
+                    case AttributeConversion.LATE_CONVERSION ->
+                        AttributeConversion.finish(captured, parsed.range(), diagnostics);
                     case TypeConversion.CONVERSION ->
                         convertVariable(captured, evaluator, diagnostics).map(value -> new Secret(value, source));
                     default -> evaluator.evaluate(parsed, Scope.ofValues(captured.entries()), diagnostics);
                 })
-                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: "
+                .orElseThrow(() -> new UserError("\"" + written(source) + "\" cannot be evaluated: "
                         + diagnostics.list().stream()
                                 .map(problem -> problem.summary() + "; " + problem.detail())
                                 .collect(Collectors.joining(" "))));
+    }
+
+    /** Returns the expression as the user wrote it. */
+    private static String written(Source source) {
+        return source.expression().equals(AttributeConversion.LATE_CONVERSION)
+                        && source.captured().get("value") instanceof Later inner
+                ? inner.source().expression()
+                : source.expression();
     }
 
     private static Optional<Value> convertVariable(Entries captured, Evaluator evaluator, Diagnostics diagnostics) {

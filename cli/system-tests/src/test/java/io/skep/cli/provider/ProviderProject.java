@@ -1,0 +1,86 @@
+package io.skep.cli.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.fake.FakePace;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A topology with providers in a directory, on which commands run in this process. */
+final class ProviderProject {
+    static final Path MIRROR = Path.of(System.getProperty("skep.home"), "target/providers/plugins");
+
+    final Path directory;
+    final Map<String, String> environment = new HashMap<>();
+    private final Components components;
+
+    ProviderProject(Path directory, Components components) {
+        this.directory = directory;
+        this.components = components;
+        environment.put("SKEP_PLUGIN_DIR", MIRROR.toString());
+        environment.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+    }
+
+    ProviderProject write(String topology) throws IOException {
+        return write("main.hcl", "skep { name = \"shop\" }\n" + topology);
+    }
+
+    ProviderProject write(String file, String text) throws IOException {
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.writeString(directory.resolve(file), text);
+        return this;
+    }
+
+    String apply(String... flags) {
+        return run(
+                0,
+                Stream.concat(Stream.of("apply", "-auto-approve"), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+
+    void assertNoChanges() {
+        run(0, "plan", "-detailed-exitcode");
+    }
+
+    /** Returns what the command prints, on one line, because messages are wrapped. */
+    String run(int exitCode, String... words) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(words))
+                        .toList(),
+                new CommandContext(
+                        new ByteArrayInputStream(new byte[0]),
+                        out,
+                        out,
+                        environment,
+                        _ -> Terminal.NONE,
+                        new FakePace(),
+                        () -> components));
+        assertThat(exit).as(text::toString).isEqualTo(exitCode);
+        return text.toString().replaceAll("[\\s│]+", " ");
+    }
+
+    /** Returns the content of every file that skep has stored. */
+    String stored() throws IOException {
+        StringBuilder all = new StringBuilder();
+        try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return all.toString();
+    }
+}

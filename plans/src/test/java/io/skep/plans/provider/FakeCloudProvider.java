@@ -1,0 +1,202 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.provider.object.ProposedValues;
+import io.skep.plans.provider.protocol.ProviderClient;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
+import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.provider.protocol.ValueSchema.Shape;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A provider in memory, with one resource type and one data source, both named {@code fake_object}. Like a real cloud, it gives each
+ * create a new ID, and so creates a second object if a create is repeated.
+ *
+ * <p>{@code name} and {@code target} force replacement, and {@code value} is updated in place.
+ */
+public final class FakeCloudProvider implements Providers, ProviderSchema, ProviderClient {
+    public static final String TYPE = "fake_object";
+
+    private static final ValueSchema TEXT = ValueSchema.of(Shape.STRING);
+    private static final ValueSchema BLOCK = ValueSchema.object(Map.of(
+                    "id",
+                    TEXT.with(Trait.COMPUTED),
+                    "name",
+                    TEXT.with(Trait.REQUIRED),
+                    "target",
+                    TEXT.with(Trait.OPTIONAL),
+                    "value",
+                    TEXT.with(Trait.OPTIONAL, Trait.COMPUTED)))
+            .with(Trait.NESTED);
+
+    private final SortedMap<String, Entries> objects = new TreeMap<>();
+    private final List<String> changes = new ArrayList<>();
+    private final Fate fate;
+    private String version = "1.0.0";
+    private long schemaVersion = 1;
+    private String failingName = "";
+    private Value configuration = Value.NOTHING;
+    private int lastId;
+
+    public FakeCloudProvider(Fate fate) {
+        this.fate = fate;
+    }
+
+    /** Returns the objects that exist, by ID. Tests change them to cause drift. */
+    public SortedMap<String, Entries> objects() {
+        return objects;
+    }
+
+    /** Returns what was applied so far, such as {@code create www}. */
+    public List<String> changes() {
+        return changes;
+    }
+
+    /** Returns the configuration of the last connection. */
+    public Value lastConfiguration() {
+        return configuration;
+    }
+
+    /** Makes the change of an object with this name take effect, and then report an error. */
+    public void failHalfway(String name) {
+        failingName = name;
+    }
+
+    public void install(String newVersion, long newSchemaVersion) {
+        version = newVersion;
+        schemaVersion = newSchemaVersion;
+    }
+
+    @Override
+    public ProviderSchema schema(String source, String constraint) {
+        return this;
+    }
+
+    @Override
+    public ProviderClient connect(String source, Value config) {
+        configuration = config;
+        return this;
+    }
+
+    @Override
+    public String version() {
+        return version;
+    }
+
+    @Override
+    public ValueSchema configuration() {
+        return ValueSchema.object(Map.of(
+                        "endpoint", TEXT.with(Trait.OPTIONAL), "token", TEXT.with(Trait.OPTIONAL, Trait.SENSITIVE)))
+                .with(Trait.NESTED);
+    }
+
+    @Override
+    public SortedSet<String> typeNames(boolean data) {
+        return new TreeSet<>(Set.of(TYPE));
+    }
+
+    @Override
+    public Optional<TypeSchema> type(String name, boolean data) {
+        return Optional.of(new TypeSchema(TYPE, schemaVersion, BLOCK)).filter(_ -> name.equals(TYPE));
+    }
+
+    @Override
+    public Reply configure(Value config) {
+        return Reply.of(Value.NOTHING);
+    }
+
+    @Override
+    public Reply validate(TypeSchema type, boolean data, Value config) {
+        return Reply.of(Value.NOTHING);
+    }
+
+    @Override
+    public synchronized Reply upgrade(TypeSchema type, long storedVersion, Value stored) {
+        changes.add("upgrade from " + storedVersion);
+        return Reply.of(stored);
+    }
+
+    @Override
+    public Reply read(TypeSchema type, Value object, String privateData) throws RemoteException, InterruptedException {
+        return importObject(type, text(object, "id"));
+    }
+
+    @Override
+    public synchronized Reply readData(TypeSchema type, Value config) throws RemoteException, InterruptedException {
+        fate.before("provider", "look");
+        return objects.values().stream()
+                .filter(object -> text(object, "name").equals(text(config, "name")))
+                .findFirst()
+                .map(Reply::of)
+                .orElse(failure(Value.NOTHING, "not found"));
+    }
+
+    @Override
+    public synchronized Reply importObject(TypeSchema type, String id) throws RemoteException, InterruptedException {
+        fate.before("provider", "look");
+        return Reply.of(objects.containsKey(id) ? objects.get(id) : Value.NOTHING);
+    }
+
+    @Override
+    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+        Value planned = prior instanceof Nothing ? ProposedValues.assume(BLOCK, proposed) : proposed;
+        return new Reply(planned, "", List.of(List.of("name"), List.of("target")), false, List.of(), List.of());
+    }
+
+    @Override
+    public synchronized Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
+            throws RemoteException, InterruptedException {
+        String name = text(prior instanceof Nothing ? planned.value() : prior, "name");
+        String change =
+                (prior instanceof Nothing ? "create " : planned.value() instanceof Nothing ? "destroy " : "update ")
+                        + name;
+        try {
+            fate.before("provider", change);
+        } catch (RemoteException e) {
+            return failure(prior, e.getMessage());
+        }
+        changes.add(change);
+        String id = prior instanceof Nothing ? "id" + ++lastId : text(prior, "id");
+        Value result = planned.value() instanceof Entries entries
+                ? ((Entries) ProposedValues.withoutUnknown(BLOCK, entries)).with("id", Values.text(id))
+                : Value.NOTHING;
+        objects.compute(id, (_, _) -> result instanceof Entries entries ? entries : null);
+        try {
+            fate.after("provider", change);
+        } catch (RemoteException e) {
+            throw RemoteException.outcomeUnknown("the provider crashed", e);
+        }
+        return name.equals(failingName) ? failure(result, "it never became ready") : Reply.of(result);
+    }
+
+    @Override
+    public boolean isResponsive() {
+        return true;
+    }
+
+    public static String text(Value object, String attribute) {
+        return Values.textOf((Entries) object, attribute).orElse("");
+    }
+
+    private static Reply failure(Value object, String error) {
+        return new Reply(object, "", List.of(), false, List.of(String.valueOf(error)), List.of());
+    }
+}
