@@ -171,7 +171,7 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
         try {
             fate.before("provider", change);
         } catch (RemoteException e) {
-            return failure(prior, e.getMessage());
+            return failure(prior, String.valueOf(e.getMessage()));
         }
         changes.add(change);
         String id = prior instanceof Nothing ? "id" + ++lastId : text(prior, "id");
@@ -197,6 +197,6 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     }
 
     private static Reply failure(Value object, String error) {
-        return new Reply(object, "", List.of(), false, List.of(String.valueOf(error)), List.of());
+        return new Reply(object, "", List.of(), false, List.of(error), List.of());
     }
 }

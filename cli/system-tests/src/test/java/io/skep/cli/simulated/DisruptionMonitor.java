@@ -82,4 +82,18 @@ public final class DisruptionMonitor {
         }
         return hosts;
     }
+
+    /** Returns a violation if the request stops or restarts an engine that the swarm needs for quorum. */
+    public Optional<String> checkRestart(String host, String request) {
+        boolean restarts = request.contains("systemctl restart docker") || request.contains("systemctl stop docker");
+        boolean restartsOneOfSeveralManagers = restarts
+                && world.has(host)
+                && Optional.ofNullable(world.engine(host).swarm())
+                        .filter(swarm -> UnlockKeyOperator.managerCount(swarm) > 1)
+                        .isPresent();
+        return restartsOneOfSeveralManagers && !world.canLose(host)
+                ? Optional.of(
+                        "QuorumHeld: the engine on " + host + " was restarted, but the swarm has no quorum without it")
+                : Optional.empty();
+    }
 }

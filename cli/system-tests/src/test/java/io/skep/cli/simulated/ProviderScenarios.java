@@ -10,7 +10,8 @@ final class ProviderScenarios {
     private static final TopologyShape INITIAL_SHAPE = TopologyShape.parse(
             "alpha=manager bravo=manager charlie=manager echo=worker foxtrot=worker +web=2 :objects=1");
 
-    private static final String SHARED = """
+    private static String shared(String generation) {
+        return """
             resource "fake_object" "disk" {
               name  = "disk"
               value = "%1$s"
@@ -24,9 +25,11 @@ final class ProviderScenarios {
               name  = "listener"
               value = "${fake_object.certificate.id} ${data.fake_object.disk.value}"
             }
-            """;
+            """.formatted(generation);
+    }
 
-    private static final String FOR_HOST = """
+    private static String forHost(String host) {
+        return """
             resource "fake_object" "record_%1$s" {
               name  = "record-%1$s"
               value = host.%1$s.address
@@ -35,7 +38,8 @@ final class ProviderScenarios {
               name   = "attachment-%1$s"
               target = "${host.%1$s.id} ${fake_object.disk.id}"
             }
-            """;
+            """.formatted(host);
+    }
 
     private ProviderScenarios() {}
 
@@ -43,9 +47,9 @@ final class ProviderScenarios {
     static String render(TopologyShape shape) {
         return shape.setting("objects").isEmpty()
                 ? ""
-                : SHARED.formatted(shape.setting("objects"))
+                : shared(shape.setting("objects"))
                         + shape.hosts().keySet().stream()
-                                .map(host -> FOR_HOST.formatted(host))
+                                .map(ProviderScenarios::forHost)
                                 .collect(Collectors.joining());
     }
 

@@ -80,7 +80,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final DisruptionMonitor disruptions;
     private final VolumeMonitor volumes;
     private final ForeignNetworks foreignNetworks;
-    private final FakeCloudProvider provider = new FakeCloudProvider(new ProviderInterceptor());
+    private final FakeCloudProvider provider = new FakeCloudProvider(new RequestInterceptor());
     private final CompetingProcess rival = new CompetingProcess();
     private final List<String> messages = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
@@ -440,22 +440,6 @@ public final class SimulationHarness implements AutoCloseable {
         }
     }
 
-    /** Kills the process before or after a provider's call, and injects the faults of hosts there too. */
-    private final class ProviderInterceptor implements Fate {
-        @Override
-        public void before(String location, String request) throws RemoteException, InterruptedException {
-            life.onEvent();
-            writeCount += request.equals("look") ? 0 : 1;
-            faults.before(location, request);
-        }
-
-        @Override
-        public void after(String location, String request) throws RemoteException, InterruptedException {
-            faults.after(location, request);
-            life.onEvent();
-        }
-    }
-
     /**
      * Intercepts every request to a host. It may kill the process before or after the request, injects faults, and
      * records invariant violations.
@@ -482,22 +466,7 @@ public final class SimulationHarness implements AutoCloseable {
                 if (!store.isLocked()) {
                     violations.add("SingleWriter: " + request + " on " + host + " without the lock");
                 }
-                checkRestart(host, request);
-            }
-        }
-
-        /** Records a violation if the request stops or restarts an engine that the swarm needs for quorum. */
-        private void checkRestart(String host, String request) {
-            boolean restarts =
-                    request.contains("systemctl restart docker") || request.contains("systemctl stop docker");
-            boolean restartsOneOfSeveralManagers = restarts
-                    && world.has(host)
-                    && Optional.ofNullable(world.engine(host).swarm())
-                            .filter(swarm -> UnlockKeyOperator.managerCount(swarm) > 1)
-                            .isPresent();
-            if (restartsOneOfSeveralManagers && !world.canLose(host)) {
-                violations.add(
-                        "QuorumHeld: the engine on " + host + " was restarted, but the swarm has no quorum without it");
+                disruptions.checkRestart(host, request).ifPresent(violations::add);
             }
         }
 
