@@ -1,10 +1,12 @@
 package io.skep.drivers;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -173,6 +175,14 @@ public interface Driver {
      */
     default List<String> problems(Entries settings) {
         return List.of();
+    }
+
+    /**
+     * Returns the cloud IDs that {@link #find} and {@link #create} report for a host with these settings, and what a plan can know
+     * about each. Makes no request. Settings may be unknown.
+     */
+    default Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        return Map.of();
     }
 
     /** The former name of {@link #leftovers}. */

@@ -3,12 +3,15 @@ package io.skep.drivers.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.plans.resource.CloudId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,18 @@ public abstract class DriverContract extends HostContract {
         assertThat(created.endpoint()).isPresent();
         assertThat(driver().leftovers(site(), sites().tag("beta"))).isEmpty();
         assertThat(driver().find(site(), tag())).contains(created);
+    }
+
+    @Test
+    void reports_the_cloud_ids_that_it_declares_and_keeps_its_promises_to_plans() throws Exception {
+        Map<CloudId, CloudIdSource> declared = driver().cloudIds(site().settings(), tag().name());
+
+        Map<CloudId, String> reported = driver().create(site(), tag()).cloudIds();
+
+        declared.forEach((kind, source) -> {
+            assertThat(reported.get(kind)).as(kind.output()).isNotEmpty();
+            source.value().ifPresent(value -> assertThat(reported).containsEntry(kind, value));
+        });
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ExternalHosts;
@@ -20,6 +21,7 @@ import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Provisions hosts as DigitalOcean Droplets. Creates tags and firewalls before the Droplet and deletes them after it,
@@ -91,8 +94,23 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
     }
 
     @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        DropletSettings given = DropletSettings.known(settings);
+        return Map.of(
+                CloudId.INSTANCE_ID,
+                CloudIdSource.NEW,
+                CloudId.ZONE,
+                CloudIdSource.fixed(given.region(), "region"),
+                CloudId.NETWORK_ID,
+                new CloudIdSource(given.vpc(), List.of("region", "vpc")),
+                CloudId.FIREWALL_ID,
+                CloudIdSource.NEW);
+    }
+
+    @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return droplets(site).find(tag).map(droplet -> toFound(site, site.settings(), droplet));
+        Optional<Droplet> droplet = droplets(site).find(tag);
+        return droplet.isPresent() ? Optional.of(toFound(site, tag, droplet.get())) : Optional.empty();
     }
 
     @Override
@@ -152,7 +170,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
                 }
             }
         }
-        return toFound(site, site.settings(), droplets(site).ensure(tag, publicKey, registeredKey));
+        return toFound(site, tag, droplets(site).ensure(tag, publicKey, registeredKey));
     }
 
     @Override
@@ -281,6 +299,14 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
         return client(site).find("/tags/" + name).isPresent();
     }
 
+    private Found toFound(Site site, HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
+        Optional<JsonNode> firewall = new DropletFirewalls(client(site)).find(DropletTags.of(tag));
+        return toFound(site, site.settings(), droplet)
+                .with(
+                        CloudId.FIREWALL_ID,
+                        firewall.map(own -> own.path("id").asString("")).orElse(""));
+    }
+
     private static Found toFound(Site site, Entries known, Droplet droplet) {
         DropletSettings settings = DropletSettings.of(known);
         Optional<Endpoint> endpoint = droplet.address(settings.usesPrivateAddress() ? "private" : "public")
@@ -288,7 +314,14 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
                 .flatMap(address -> DropletTags.parseHostKey(droplet.tags())
                         .map(hostKey -> settings.sshEndpoint(site, address, settings.user(), loginKey(site), hostKey)));
         return CloudAccess.found(
-                droplet.id(), endpoint, loginKey(site), droplet.address("private"), droplet.observedSettings(settings));
+                        droplet.id(),
+                        endpoint,
+                        loginKey(site),
+                        droplet.address("private"),
+                        droplet.observedSettings(settings))
+                .with(CloudId.INSTANCE_ID, droplet.id())
+                .with(CloudId.ZONE, droplet.json().at("/region/slug").asString(""))
+                .with(CloudId.NETWORK_ID, droplet.json().path("vpc_uuid").asString(""));
     }
 
     private DigitalOceanClient client(Site site) {

@@ -1,6 +1,7 @@
 package io.skep.drivers.hetzner;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
@@ -21,12 +22,14 @@ import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,8 +98,23 @@ public final class HetznerDriver implements Driver, PowerControl {
     }
 
     @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        HetznerSettings given = HetznerSettings.known(settings);
+        Map<CloudId, CloudIdSource> ids = new HashMap<>();
+        ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
+        ids.put(CloudId.ZONE, CloudIdSource.fixed(given.location(), "location"));
+        // skep's own network is deleted with the last host.
+        ids.put(CloudId.NETWORK_ID, given.network().isEmpty() ? CloudIdSource.NEW : CloudIdSource.keptWith("network"));
+        if (given.publicAddress()) {
+            ids.put(CloudId.FIREWALL_ID, CloudIdSource.NEW);
+        }
+        return ids;
+    }
+
+    @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return new HetznerServers(reader(site), tag).find().map(server -> toFound(site, site.settings(), server));
+        Optional<JsonNode> server = new HetznerServers(reader(site), tag).find();
+        return server.isPresent() ? Optional.of(toFound(site, tag, server.get())) : Optional.empty();
     }
 
     @Override
@@ -146,7 +164,7 @@ public final class HetznerDriver implements Driver, PowerControl {
                 }
                 JsonNode server = servers.power(existing.get(), "poweron");
                 servers.updateLabels(server, settings);
-                return toFound(site, site.settings(), server);
+                return toFound(site, tag, server);
             }
             JsonNode response;
             // The lock keeps a placement group from being overfilled, and a destroy from removing the shared resources.
@@ -154,7 +172,7 @@ public final class HetznerDriver implements Driver, PowerControl {
                 response = servers.create(settings, loginKey(site).ensure());
             }
             client.awaitActions(response);
-            return toFound(site, site.settings(), servers.power(response.path("server"), "poweron"));
+            return toFound(site, tag, servers.power(response.path("server"), "poweron"));
         } catch (ApiException e) {
             String advice = switch (e.reason()) {
                 case "resource_limit_exceeded" -> "Request a higher limit in the Hetzner Console.";
@@ -214,6 +232,11 @@ public final class HetznerDriver implements Driver, PowerControl {
         return project.reportingTo(site);
     }
 
+    private Found toFound(Site site, HostTag tag, JsonNode server) throws RemoteException, InterruptedException {
+        return toFound(site, site.settings(), server)
+                .with(CloudId.FIREWALL_ID, new HetznerResources(project.reportingTo(site), tag).firewallOf(server));
+    }
+
     private static Found toFound(Site site, Entries known, JsonNode server) {
         HetznerSettings settings = HetznerSettings.of(known);
         String privateAddress = server.at("/private_net/0/ip").asString("");
@@ -229,11 +252,14 @@ public final class HetznerDriver implements Driver, PowerControl {
                 .with("location", Values.text(server.at("/location/name").asString("")))
                 .with("server_type", Values.text(server.at("/server_type/name").asString("")));
         return CloudAccess.found(
-                server.path("id").asString(""),
-                endpoint,
-                loginKey(site),
-                Optional.of(privateAddress).filter(ip -> !ip.isEmpty()),
-                observed);
+                        server.path("id").asString(""),
+                        endpoint,
+                        loginKey(site),
+                        Optional.of(privateAddress).filter(ip -> !ip.isEmpty()),
+                        observed)
+                .with(CloudId.INSTANCE_ID, server.path("id").asString(""))
+                .with(CloudId.ZONE, server.at("/location/name").asString(""))
+                .with(CloudId.NETWORK_ID, server.at("/private_net/0/network").asString(""));
     }
 
     private static LoginKey loginKey(Site site) {

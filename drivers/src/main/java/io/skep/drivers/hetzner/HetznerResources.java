@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -56,6 +57,17 @@ record HetznerResources(HetznerClient client, HostTag tag) {
             }
         }
         deleteUnusedFirewalls();
+    }
+
+    /** Returns the ID of skep's firewall on a server, or an empty text. It takes a request only if the server has several. */
+    String firewallOf(JsonNode server) throws RemoteException, InterruptedException {
+        List<String> applied = ids(server.at("/public_net/firewalls").valueStream());
+        List<String> own = applied.size() > 1 ? ids(firewalls().stream()) : applied;
+        return applied.stream().filter(own::contains).findFirst().orElse("");
+    }
+
+    private static List<String> ids(Stream<JsonNode> objects) {
+        return objects.map(object -> object.path("id").asString("")).toList();
     }
 
     List<JsonNode> unusedFirewalls() throws RemoteException, InterruptedException {

@@ -279,6 +279,11 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         return ChangedAddress.revise(differences, observed);
     }
 
+    @Override
+    public Entries retainedOutputs(Change change, Observed observed, Entries storedSpec, Entries outputs) {
+        return CloudIds.planned(change, observed, storedSpec, outputs);
+    }
+
     /** Returns the first host of the topology that the endpoint uses as a jump host but that does not exist, if any. */
     private static Optional<String> findMissingJumpHost(ReadContext context, Endpoint endpoint) {
         return endpoint.via().flatMap(jump -> switch (jump) {
@@ -379,6 +384,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         });
         outputs.put("name", Values.text(name));
         outputs.put("id", Values.text(host.id()));
+        host.cloudIds().forEach((kind, id) -> outputs.put(kind.output(), Values.text(id)));
         Optional<String> endpointAddress = host.endpoint().map(Endpoint::address);
         host.privateAddress()
                 .or(() -> endpointAddress)

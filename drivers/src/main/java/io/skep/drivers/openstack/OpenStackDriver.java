@@ -1,6 +1,7 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ExternalHosts;
@@ -15,6 +16,7 @@ import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.net.URI;
@@ -94,6 +96,20 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
     @Override
     public List<String> problems(Entries settings) {
         return OpenStackSettings.of(settings).problems(settings);
+    }
+
+    @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        // Nova takes a zone as ZONE:HOST too, and reports only the first part.
+        Optional<String> zone = OpenStackSettings.of(settings).zone().map(name -> name.replaceFirst(":.*", ""));
+        return Map.of(
+                CloudId.INSTANCE_ID, CloudIdSource.NEW,
+                CloudId.ZONE,
+                        zone.map(name -> CloudIdSource.fixed(name, "zone")).orElse(CloudIdSource.NEW),
+                CloudId.NETWORK_ID, CloudIdSource.keptWith("auth_url", "region", "network"),
+                CloudId.SUBNET_ID, CloudIdSource.NEW,
+                CloudId.PORT_ID, CloudIdSource.NEW,
+                CloudId.SECURITY_GROUP_ID, CloudIdSource.NEW);
     }
 
     @Override

@@ -12,12 +12,14 @@ import io.skep.drivers.support.ShortageException;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds, creates and destroys the hosts in one cloud. The security group, port and floating IP are created before the
@@ -198,7 +200,17 @@ record OpenStackHosts(
                 .filter(_ -> server.isRunning())
                 .flatMap(address -> server.hostKey()
                         .map(hostKey -> configured.sshEndpoint(site, address, stored.user(), loginKey(site), hostKey)));
-        return CloudAccess.found(server.id(), endpoint, loginKey(site), server.fixedAddress(), server.settings());
+        JsonNode port = ports.find(tag).orElse(MissingNode.getInstance());
+        JsonNode group = groups.find(tag.owner()).orElse(MissingNode.getInstance());
+        return CloudAccess.found(server.id(), endpoint, loginKey(site), server.fixedAddress(), server.settings())
+                .with(CloudId.INSTANCE_ID, server.id())
+                .with(
+                        CloudId.ZONE,
+                        server.json().path("OS-EXT-AZ:availability_zone").asString(""))
+                .with(CloudId.NETWORK_ID, port.path("network_id").asString(""))
+                .with(CloudId.SUBNET_ID, port.at("/fixed_ips/0/subnet_id").asString(""))
+                .with(CloudId.PORT_ID, port.path("id").asString(""))
+                .with(CloudId.SECURITY_GROUP_ID, group.path("id").asString(""));
     }
 
     private Optional<String> floatingAddress(HostTag tag) throws RemoteException, InterruptedException {

@@ -4,6 +4,7 @@ import static io.skep.drivers.support.DriverSchemas.TEXT;
 import static io.skep.drivers.support.DriverSchemas.replacing;
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
@@ -15,6 +16,7 @@ import io.skep.drivers.Tagged;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
@@ -25,7 +27,9 @@ import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,6 +48,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
     private static final Set<String> IMAGES = Set.of("debian-12", "debian-13", "ubuntu-24.04");
     private static final Set<String> FAULT_NAMES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
+    private static final Set<CloudId> SHARED_IDS = Set.of(CloudId.ZONE, CloudId.NETWORK_ID, CloudId.SUBNET_ID);
+
     private static final Schema SCHEMA = Schema.of(
             replacing("image", TEXT, "The operating system: debian-12, debian-13 or ubuntu-24.04."),
             optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
@@ -86,6 +92,19 @@ public final class SimulatedDriver implements Driver, PowerControl {
             }
         }
         return problems;
+    }
+
+    @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        Map<CloudId, CloudIdSource> ids = new HashMap<>();
+        for (CloudId id : CloudId.values()) {
+            ids.put(id, SHARED_IDS.contains(id) ? CloudIdSource.fixed(idName(id)) : CloudIdSource.NEW);
+        }
+        return ids;
+    }
+
+    private static String idName(CloudId id) {
+        return "simulated-" + id.output().replace("_id", "").replace('_', '-');
     }
 
     @Override
@@ -172,11 +191,16 @@ public final class SimulatedDriver implements Driver, PowerControl {
         Entries settings = machine.image().equals(DEFAULT_IMAGE)
                 ? Entries.NONE
                 : Entries.NONE.with("image", Values.text(machine.image()));
+        Map<CloudId, String> ids = new HashMap<>();
+        for (CloudId id : CloudId.values()) {
+            ids.put(id, idName(id) + (SHARED_IDS.contains(id) ? "" : "-" + machine.number()));
+        }
         return new Found(
                 "simulated-" + machine.number(),
                 !machine.isOff() && (key.isEmpty() || loginKey(site).exists()),
                 Optional.of(endpoint).filter(_ -> !machine.isOff()),
                 Optional.empty(),
-                settings);
+                settings,
+                ids);
     }
 }

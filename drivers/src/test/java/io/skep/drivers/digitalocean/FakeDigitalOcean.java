@@ -358,6 +358,7 @@ public final class FakeDigitalOcean implements MockCloud {
         resource.put("status", "new");
         resource.put("locked", true);
         resource.put("region", Map.of("slug", text(resource, "region")));
+        resource.putIfAbsent("vpc_uuid", "default-vpc");
         resource.put("size_slug", text(resource, "size"));
         resource.put("image", Map.of("id", 77, "slug", text(resource, "image")));
         resource.put(

@@ -267,6 +267,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             List.of("location", "server_type", "image")
                     .forEach(name -> object.putObject(name).set("name", body.path(name)));
             object.put("status", "running");
+            stored.put(path + "/" + id, object);
             firewall.ifPresent(rules -> applyFirewall(rules, id));
             guestCalls.add(() -> {
                 Guests.Addresses addresses = guests.map(host -> host.boot(
@@ -276,7 +277,10 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                 if (isPublic) {
                     object.withObject("/public_net/ipv4").put("ip", addresses.publicAddress());
                 }
-                object.putArray("private_net").addObject().put("ip", addresses.privateAddress());
+                object.putArray("private_net")
+                        .addObject()
+                        .put("ip", addresses.privateAddress())
+                        .set("network", body.at("/networks/0"));
             });
             reply.put("action", action(() -> {}));
         }
@@ -302,7 +306,8 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
         return Map.of("action", action(() -> {}));
     }
 
-    private static void applyFirewall(ObjectNode firewall, int server) {
+    private void applyFirewall(ObjectNode firewall, int server) {
+        get("servers/" + server).withArray("/public_net/firewalls").addObject().set("id", firewall.path("id"));
         firewall.withArrayProperty("applied_to")
                 .addObject()
                 .put("type", "server")
@@ -310,7 +315,10 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                 .put("id", server);
     }
 
-    private static void removeFirewall(ObjectNode firewall, int server) {
+    private void removeFirewall(ObjectNode firewall, int server) {
+        Optional.ofNullable(stored.get("servers/" + server))
+                .ifPresent(object -> object.withArray("/public_net/firewalls")
+                        .removeIf(applied -> applied.path("id").equals(firewall.path("id"))));
         firewall.withArrayProperty("applied_to")
                 .removeIf(user -> user.at("/server/id").asInt() == server);
     }

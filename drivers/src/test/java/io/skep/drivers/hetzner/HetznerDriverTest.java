@@ -17,6 +17,7 @@ import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -219,7 +220,8 @@ class HetznerDriverTest extends PoweredContract {
 
         driver().create(sites().site(settings), tag);
 
-        assertThat(driver().find(sites().site(settings), tag)).contains(created);
+        String firewall = cloud.all("firewalls").getFirst().path("id").asString();
+        assertThat(driver().find(sites().site(settings), tag)).contains(created.with(CloudId.FIREWALL_ID, firewall));
         assertThat(cloud.all("servers").getFirst().path("labels").propertyNames())
                 .contains("new")
                 .doesNotContain("old");

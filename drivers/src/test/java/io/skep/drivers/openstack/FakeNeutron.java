@@ -160,6 +160,7 @@ final class FakeNeutron {
             throw Reply.novaError(409, "conflictingRequest", "Port " + id + " is still in use.");
         }
         port.put("device_id", server);
+        port.put("fixed_ips", List.of(Map.of("subnet_id", "subnet-of-" + port.get("network_id"))));
         return "10.0.0." + id.substring(1);
     }
 

@@ -168,6 +168,8 @@ final class FakeNova {
                 metadata,
                 "addresses",
                 Map.of("inner", List.of(Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", "fixed")))));
+        stored.put(
+                "OS-EXT-AZ:availability_zone", server.path("availability_zone").asString("nova"));
         if (!fault.isEmpty()) {
             stored.put("fault", Map.of("code", 500, "message", fault));
         }

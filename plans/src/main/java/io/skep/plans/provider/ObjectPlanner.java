@@ -26,10 +26,12 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Asks a provider what one resource needs, and turns the answers into a change. Changes nothing. */
 final class ObjectPlanner {
@@ -162,14 +164,19 @@ final class ObjectPlanner {
         }
         Optional<String> host = hostThatDestroysVolume(forcing);
         if (host.isPresent()) {
+            String present = forcing.stream()
+                    .map(ObjectPlanner::attributeOf)
+                    .distinct()
+                    .map(name -> name + " = " + ValuePrinter.summarize(before.get(name)))
+                    .collect(Collectors.joining(", "));
             return ProviderType.refuse(
                     question,
                     "Volume would be destroyed",
                     "the provider would replace it, and erase its data, because " + String.join(", ", forcing)
                             + " follows " + host.get(),
-                    List.of(NextStep.manual(
-                            "Give the volume a fixed value there, and give the host the same. To erase the volume, add "
-                                    + Command.quote("-replace=" + address) + ".")));
+                    List.of(NextStep.manual("Give the volume its present value there (" + present
+                            + "), and fix the host's zone to match. To erase the volume, add "
+                            + Command.quote("-replace=" + address) + ".")));
         }
         // The first answer still holds the old object's computed values.
         Value planned =
@@ -195,12 +202,16 @@ final class ObjectPlanner {
         }
         Entries declared = question.declared().orElseThrow().spec();
         return OpaqueValues.origins(forcing.stream()
-                        .map(path -> declared.get(path.split("[.\\[]", 2)[0]))
+                        .map(path -> declared.get(attributeOf(path)))
                         .toList())
                 .stream()
                 .map(Value.Origin::resource)
                 .filter(resource -> Address.parse(resource).is(Kinds.HOST))
                 .findFirst();
+    }
+
+    private static String attributeOf(String path) {
+        return path.split("[.\\[]", 2)[0];
     }
 
     private List<List<String>> ignoredPaths() {

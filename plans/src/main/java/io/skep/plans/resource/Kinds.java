@@ -55,6 +55,16 @@ public final class Kinds {
         return isPassive(kind) || isProviderResource(kind);
     }
 
+    /** Returns whether a provider's type is a disk, or attaches one. Only its name tells. */
+    public static boolean isStorage(String kind) {
+        return kind.matches(".*_(volume|disk|storage)(_.*)?");
+    }
+
+    /** Returns whether a provider's type is a reserved public address, or assigns one. Only its name tells. */
+    public static boolean bindsAddress(String kind) {
+        return kind.matches(".*_(eip|floating_?ip|reserved_ip)(_.*)?");
+    }
+
     /** Returns whether a kind stands for nothing that skep creates. It enters and leaves the state without a change. */
     public static boolean isPassive(String kind) {
         return kind.equals(PROVIDER) || kind.equals(DATA);

@@ -30,7 +30,7 @@ import java.util.TreeSet;
  * A provider in memory, with one resource type and one data source, both named {@code fake_object}. Like a real cloud, it gives each
  * create a new ID, and so creates a second object if a create is repeated.
  *
- * <p>{@code name} and {@code target} force replacement, and {@code value} is updated in place.
+ * <p>{@code name} and {@code target} force replacement, and {@code value} is updated in place. Types that start with {@code fake_volume} behave the same, but skep takes them for disks.
  */
 public final class FakeCloudProvider implements Providers, ProviderSchema, ProviderClient {
     public static final String TYPE = "fake_object";
@@ -115,7 +115,8 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
 
     @Override
     public Optional<TypeSchema> type(String name, boolean data) {
-        return Optional.of(new TypeSchema(TYPE, schemaVersion, BLOCK)).filter(_ -> name.equals(TYPE));
+        return Optional.of(new TypeSchema(name, schemaVersion, BLOCK))
+                .filter(_ -> name.equals(TYPE) || name.startsWith("fake_volume"));
     }
 
     @Override

@@ -43,6 +43,7 @@ import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.data.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.rules.ProviderResourcesAroundHosts;
 import io.skep.swarm.service.ServiceType;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,6 +116,7 @@ public record Components(
         rules.add(new FirewallsAroundMembership());
         rules.add(new SettingsOrder());
         rules.add(new ExpiryOutlivesResources());
+        rules.add(new ProviderResourcesAroundHosts());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

@@ -1,11 +1,13 @@
 package io.skep.cli.components;
 
+import io.skep.drivers.host.CloudIds;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -68,7 +70,14 @@ final class HostBlock implements BlockType {
 
     @Override
     public List<String> outputs() {
-        return new HostType().outputNames();
+        return Stream.concat(new HostType().outputNames().stream(), CloudId.outputs().stream())
+                .toList();
+    }
+
+    @Override
+    public List<String> outputs(Entries values) {
+        List<String> missing = CloudIds.missingFrom(values);
+        return outputs().stream().filter(name -> !missing.contains(name)).toList();
     }
 
     /** A simulated host drops the settings of the driver that it stands in for. */

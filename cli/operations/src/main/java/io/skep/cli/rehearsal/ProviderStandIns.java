@@ -5,6 +5,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -17,15 +18,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Replaces the references to providers' resources and data sources, which the copy does not have. A value that the real plan knows
+ * Replaces the references to providers' resources and data sources, and to hosts' cloud IDs, which the copy does not have. A value that the real plan knows
  * is kept, and one that is known only after apply is made up.
  */
 record ProviderStandIns(ValueResolver resolver) {
     /** Returns a value of the topology without such references, given the same value in the real plan. */
     Value replace(Value configured, Value planned) {
-        if (OpaqueValues.origins(List.of(configured)).stream()
-                .noneMatch(origin ->
-                        Kinds.isFromProvider(Address.parse(origin.resource()).kind()))) {
+        if (OpaqueValues.origins(List.of(configured)).stream().noneMatch(ProviderStandIns::isMissingFromCopy)) {
             return configured;
         }
         return switch (configured) {
@@ -43,6 +42,12 @@ record ProviderStandIns(ValueResolver resolver) {
             case Value.Later later when OpaqueValues.containsUnknown(planned) -> madeUp(later);
             default -> planned;
         };
+    }
+
+    private static boolean isMissingFromCopy(Value.Origin origin) {
+        Address resource = Address.parse(origin.resource());
+        return Kinds.isFromProvider(resource.kind())
+                || (resource.is(Kinds.HOST) && CloudId.outputs().contains(origin.output()));
     }
 
     /** Evaluates the expression with the first type of stand-in that it accepts. */

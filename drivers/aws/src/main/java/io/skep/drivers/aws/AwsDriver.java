@@ -1,6 +1,7 @@
 package io.skep.drivers.aws;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
@@ -9,9 +10,11 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +72,30 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     @Override
     public List<String> problems(Entries settings) {
         return new AwsSettings.Validator(settings).validate();
+    }
+
+    @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        AwsSettings given = AwsSettings.known(settings);
+        Map<CloudId, CloudIdSource> ids = new HashMap<>();
+        ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
+        // Without either setting, a subnet that was added to the VPC may change the choice.
+        ids.put(
+                CloudId.ZONE,
+                given.subnet().isPresent()
+                        ? CloudIdSource.keptWith("region", "subnet")
+                        : given.zones().isEmpty()
+                                ? CloudIdSource.NEW
+                                : CloudIdSource.fixed(
+                                        AwsSettings.zoneOf(hostName, given.zoneNames()), "region", "zones"));
+        ids.put(CloudId.NETWORK_ID, new CloudIdSource(given.vpc(), List.of("region", "vpc", "subnet")));
+        ids.put(
+                CloudId.SUBNET_ID,
+                given.subnet().map(id -> CloudIdSource.fixed(id, "subnet")).orElse(CloudIdSource.NEW));
+        if (given.securityGroups().isEmpty()) {
+            ids.put(CloudId.SECURITY_GROUP_ID, CloudIdSource.NEW);
+        }
+        return ids;
     }
 
     @Override

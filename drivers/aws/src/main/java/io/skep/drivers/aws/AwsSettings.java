@@ -18,11 +18,15 @@ import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 
 /** The settings of a {@code driver "aws"} block. Sizes are in bytes. */
 record AwsSettings(
@@ -78,6 +82,8 @@ record AwsSettings(
             ssh-keypath            key
             endpoint               endpoint
             """;
+
+    private static final Pattern LAST_NUMBER = Pattern.compile("(\\d{1,9})\\D*$");
 
     private static final List<String> DISK_TYPES = List.of("gp2", "gp3", "io1", "io2", "sc1", "st1", "standard");
 
@@ -161,6 +167,24 @@ record AwsSettings(
         return zones.stream()
                 .map(zone -> zone.length() == 1 ? region + zone : zone)
                 .toList();
+    }
+
+    /**
+     * Returns the zone for a host, based only on its name, so that an interrupted run makes the same choice again. Numbered
+     * names, such as {@code manager-1} to {@code manager-3}, are assigned round-robin. Other names are hashed.
+     *
+     * @param zones the candidate zones; must not be empty
+     */
+    static String zoneOf(String hostName, List<String> zones) {
+        Matcher matcher = LAST_NUMBER.matcher(hostName);
+        long index = matcher.find() ? Long.parseLong(matcher.group(1)) : hash(hostName);
+        return zones.get((int) (index % zones.size()));
+    }
+
+    private static long hash(String hostName) {
+        CRC32 crc = new CRC32();
+        crc.update(hostName.getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
     }
 
     @Override

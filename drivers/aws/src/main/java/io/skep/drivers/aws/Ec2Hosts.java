@@ -14,11 +14,13 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -211,11 +213,16 @@ final class Ec2Hosts {
                 .filter(address -> running && !address.isEmpty())
                 .map(address -> settings.sshEndpoint(site, address, settings.user(), keyPair.file(), trust));
         return new Found(
-                instance.instanceId(),
-                endpoint.isPresent() && keyPair.exists(),
-                endpoint,
-                running && !privately ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
-                observedSettings(settings.region(), instance).overlaidWith(observedTags(settings, instance)));
+                        instance.instanceId(),
+                        endpoint.isPresent() && keyPair.exists(),
+                        endpoint,
+                        running && !privately ? Optional.ofNullable(instance.privateIpAddress()) : Optional.empty(),
+                        observedSettings(settings.region(), instance).overlaidWith(observedTags(settings, instance)))
+                .with(CloudId.INSTANCE_ID, instance.instanceId())
+                .with(CloudId.ZONE, instance.placement().availabilityZone())
+                .with(CloudId.NETWORK_ID, Objects.toString(instance.vpcId(), ""))
+                .with(CloudId.SUBNET_ID, Objects.toString(instance.subnetId(), ""))
+                .with(CloudId.SECURITY_GROUP_ID, Ec2SecurityGroups.hostGroupOf(instance));
     }
 
     private static Entries observedSettings(String region, Instance instance) {

@@ -2,21 +2,16 @@ package io.skep.drivers.aws;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Vpc;
 
 /** The subnet, VPC and availability zone of a new host. */
 record Ec2Placement(String subnet, String vpc, String zone) {
-    private static final Pattern LAST_NUMBER = Pattern.compile("(\\d{1,9})\\D*$");
 
     /**
      * Chooses the placement deterministically. Uses the configured subnet if there is one. Otherwise uses the host's
@@ -33,7 +28,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
             Optional<String> vpc = settings.vpc();
             filters.add(Ec2Region.filter("vpc-id", vpc.isPresent() ? vpc.get() : defaultVpc(region)));
             if (!settings.zoneNames().isEmpty()) {
-                filters.add(Ec2Region.filter("availability-zone", zoneOf(hostName, settings.zoneNames())));
+                filters.add(Ec2Region.filter("availability-zone", AwsSettings.zoneOf(hostName, settings.zoneNames())));
             }
         }
         return region
@@ -81,23 +76,5 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 .findFirst()
                 .orElseThrow(() -> new UserError("Region " + region.name()
                         + " has no default VPC. Set vpc or subnet, or run `aws ec2 create-default-vpc`."));
-    }
-
-    /**
-     * Returns the zone for a host, based only on its name, so that an interrupted run makes the same choice again. Numbered
-     * names, such as {@code manager-1} to {@code manager-3}, are assigned round-robin. Other names are hashed.
-     *
-     * @param zones the candidate zones; must not be empty
-     */
-    static String zoneOf(String hostName, List<String> zones) {
-        Matcher matcher = LAST_NUMBER.matcher(hostName);
-        long index = matcher.find() ? Long.parseLong(matcher.group(1)) : hash(hostName);
-        return zones.get((int) (index % zones.size()));
-    }
-
-    private static long hash(String hostName) {
-        CRC32 crc = new CRC32();
-        crc.update(hostName.getBytes(StandardCharsets.UTF_8));
-        return crc.getValue();
     }
 }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
+import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
@@ -32,8 +34,7 @@ record Ec2SecurityGroups(Ec2Region region) {
                 vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
         syncRules(sharedId, IngressRule.forSwarmMembers(sharedId));
         Ec2Tags tags = Ec2Tags.of(tag);
-        String hostGroupId = ensureGroup(
-                vpc, sharedName(tag.owner()) + "-" + sanitize(tag.name()), tags, "What a host lets in from outside");
+        String hostGroupId = ensureGroup(vpc, hostGroupName(tag), tags, "What a host lets in from outside");
         boolean sshFromVpc = settings.sshFrom().isEmpty() && !settings.publicAddress();
         syncRules(
                 hostGroupId,
@@ -252,6 +253,20 @@ record Ec2SecurityGroups(Ec2Region region) {
 
     private static Ec2Tags tagsOf(SecurityGroup group) {
         return Ec2Tags.fromSdk(group.tags());
+    }
+
+    /** Returns the ID of an instance's own group, or an empty text if it is not in that group. */
+    static String hostGroupOf(Instance instance) {
+        Optional<String> name = Ec2Instances.tagsOf(instance).hostTag().map(Ec2SecurityGroups::hostGroupName);
+        return instance.securityGroups().stream()
+                .filter(group -> name.equals(Optional.ofNullable(group.groupName())))
+                .map(GroupIdentifier::groupId)
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String hostGroupName(HostTag tag) {
+        return sharedName(tag.owner()) + "-" + sanitize(tag.name());
     }
 
     private static String sharedName(Ownership owner) {

@@ -102,10 +102,10 @@ class SettingsTest {
     void assigns_numbered_hosts_to_zones_round_robin() {
         List<String> zones = List.of("a", "b", "c");
         assertThat(List.of("manager-1", "manager-2", "manager-3", "manager-4"))
-                .extracting(host -> Ec2Placement.zoneOf(host, zones))
+                .extracting(host -> AwsSettings.zoneOf(host, zones))
                 .containsExactly("b", "c", "a", "b");
-        assertThat(Ec2Placement.zoneOf("charlie", zones))
-                .isEqualTo(Ec2Placement.zoneOf("charlie", zones))
+        assertThat(AwsSettings.zoneOf("charlie", zones))
+                .isEqualTo(AwsSettings.zoneOf("charlie", zones))
                 .isIn(zones);
     }
 

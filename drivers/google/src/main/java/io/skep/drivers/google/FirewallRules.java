@@ -57,6 +57,11 @@ final class FirewallRules {
         return List.copyOf(builder.rules);
     }
 
+    /** Returns the name of the rule between the members, which is the network tag that they all have, or else an empty text. */
+    static String membersTag(Ownership owner, GoogleSettings settings) {
+        return settings.managesFirewall() ? new FirewallRules(owner, settings.networkPath()).allowBetweenMembers() : "";
+    }
+
     /** Returns the description that identifies a rule's owner. Firewall rules do not support labels. */
     static String ownerDescription(Ownership owner) {
         return "Made by skep for topology \"" + owner.topology() + "\" with lineage " + owner.lineage();

@@ -1,6 +1,7 @@
 package io.skep.drivers.google;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.ExternalHosts;
 import io.skep.drivers.Found;
@@ -10,11 +11,13 @@ import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +97,29 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
         return GoogleSettings.of(settings).givenProject().equals(Value.NOTHING)
                 ? settings.with("project", Values.text(new DefaultProject(beside.environment()).require()))
                 : settings;
+    }
+
+    @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        GoogleSettings given = GoogleSettings.known(settings);
+        Map<CloudId, CloudIdSource> ids = new HashMap<>();
+        // A successor has the same link, but what was attached to its predecessor must be attached again.
+        ids.put(CloudId.INSTANCE_ID, CloudIdSource.NEW);
+        ids.put(
+                CloudId.ZONE,
+                given.zone(hostName)
+                        .map(zone -> CloudIdSource.fixed(zone, "zone", "zones"))
+                        .orElse(CloudIdSource.NEW));
+        ids.put(CloudId.NETWORK_ID, CloudIdSource.keptWith("project", "network"));
+        ids.put(
+                CloudId.SUBNET_ID,
+                given.zone().isPresent()
+                        ? CloudIdSource.keptWith("project", "network", "subnetwork", "zone")
+                        : CloudIdSource.NEW);
+        if (given.managesFirewall()) {
+            ids.put(CloudId.FIREWALL_ID, CloudIdSource.keptWith("network", "firewall"));
+        }
+        return ids;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -42,7 +43,12 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries store
         Optional<String> privateAddress = endpoint.map(Endpoint::address)
                 .filter(address -> !address.equals(primaryInterface().getNetworkIP()))
                 .map(_ -> primaryInterface().getNetworkIP());
-        return new Found(instance.getName(), ready, endpoint, privateAddress, observedSettings());
+        return new Found(instance.getName(), ready, endpoint, privateAddress, observedSettings())
+                .with(CloudId.INSTANCE_ID, instance.getZone() + "/instances/" + instance.getName())
+                .with(CloudId.ZONE, ComputeApi.zoneName(instance))
+                .with(CloudId.NETWORK_ID, primaryInterface().getNetwork())
+                .with(CloudId.SUBNET_ID, primaryInterface().getSubnetwork())
+                .with(CloudId.FIREWALL_ID, FirewallRules.membersTag(tag.owner(), GoogleSettings.of(storedSettings)));
     }
 
     private Optional<Endpoint> endpoint(InstanceMetadata metadata, GoogleSettings settings, LoginKey loginKey) {

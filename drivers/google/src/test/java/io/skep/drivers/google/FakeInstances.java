@@ -89,6 +89,10 @@ final class FakeInstances {
         JsonObject network = instance.getAsJsonArray("networkInterfaces").get(0).getAsJsonObject();
         sequence++;
         network.addProperty("name", "nic0");
+        if (!network.has("subnetwork")) {
+            network.addProperty(
+                    "subnetwork", baseUrl + "regions/" + GoogleSettings.region(zone) + "/subnetworks/default");
+        }
         network.addProperty("networkIP", "10.132.0." + (sequence + 1));
         assignExternalAddress(network);
         instance.addProperty("kind", "compute#instance");

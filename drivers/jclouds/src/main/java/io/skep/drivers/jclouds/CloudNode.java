@@ -7,12 +7,14 @@ import java.util.Optional;
 /**
  * The properties of a cloud machine that skep needs.
  *
+ * @param providerId the ID as the cloud spells it, without the region that jclouds adds
  * @param metadata the machine's user metadata or tags
  * @param publicAddress the public IP address
  * @param privateAddress the private IP address
  */
 record CloudNode(
         String id,
+        String providerId,
         String name,
         NodeStatus state,
         Map<String, String> metadata,

@@ -96,6 +96,7 @@ record ComputeServiceNodes(
     private static CloudNode toCloudNode(NodeMetadata node) {
         return new CloudNode(
                 node.getId(),
+                Optional.ofNullable(node.getProviderId()).orElse(node.getId()),
                 Optional.ofNullable(node.getName()).orElse(""),
                 switch (node.getStatus()) {
                     case RUNNING -> CloudNode.NodeStatus.RUNNING;

@@ -1,6 +1,7 @@
 package io.skep.drivers.jclouds;
 
 import io.skep.drivers.CloudAccount;
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
@@ -8,6 +9,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -89,6 +91,11 @@ public final class JcloudsDriver implements Driver {
     @Override
     public List<String> problems(Entries settings) {
         return JcloudsSettings.validate(settings);
+    }
+
+    @Override
+    public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
+        return Map.of(CloudId.INSTANCE_ID, CloudIdSource.NEW);
     }
 
     @Override

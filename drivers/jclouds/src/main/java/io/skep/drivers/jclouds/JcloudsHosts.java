@@ -14,6 +14,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -203,7 +204,8 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
                         JcloudsSettings.of(stored).user(),
                         loginKey(site),
                         node.get(HostLabels.HOST_KEY)));
-        return CloudAccess.found(node.id(), endpoint, loginKey(site), node.privateAddress(), stored);
+        return CloudAccess.found(node.id(), endpoint, loginKey(site), node.privateAddress(), stored)
+                .with(CloudId.INSTANCE_ID, node.providerId());
     }
 
     private LoginKey loginKey(Site site) {

@@ -16,6 +16,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rejects a plan if the state, the infrastructure or a secret has changed since the plan was created. */
 final class StalePlanCheck {
@@ -98,15 +100,16 @@ final class StalePlanCheck {
     }
 
     /**
-     * Returns whether an observation has the planned fingerprint. Earlier releases computed a host's fingerprint with
-     * absolute paths in its outputs, so that form is accepted too.
+     * Returns whether an observation has the planned fingerprint. Earlier releases computed a host's fingerprint without
+     * its cloud IDs, and some with absolute paths in its outputs, so those forms are accepted too.
      */
     private boolean matchesFingerprint(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
                 || (address.is(Kinds.HOST)
                         && observed instanceof Observed.Present(Entries values, Entries outputs)
-                        && fingerprint.equals(
-                                ObservedFingerprint.of(new Observed.Present(values, paths.resolve(outputs)), digests)));
+                        && Stream.of(outputs, paths.resolve(outputs))
+                                .map(form -> new Observed.Present(values, CloudId.without(form)))
+                                .anyMatch(earlier -> fingerprint.equals(ObservedFingerprint.of(earlier, digests))));
     }
 
     /** Returns whether a resource matches its stored state, as a plan created without a refresh assumed. */

@@ -110,6 +110,7 @@ final class StepRunner {
             // A provider's outputs have their own marks, and a placeholder in one would reach its dependents.
             finish(planned, Deciding.hasObject(outputs) ? outputs : revealed.redact(outputs), start);
             if (planned.completesChange() && planned.status() != ResourceStatus.REMOVING) {
+                new BoundAddresses(view, journal).follow(planned.step().address());
                 conditions.checkPostconditions(planned.step().address());
             }
             return new StepOutcome.Done(planned);

@@ -5,6 +5,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +64,11 @@ public interface BlockType {
      * host.web.address}.
      */
     List<String> outputs();
+
+    /** Returns those of {@link #outputs()} that a block with these values has. */
+    default List<String> outputs(Entries values) {
+        return outputs();
+    }
 
     /**
      * Returns the resources that an evaluated block, or one of its {@code for_each} instances, declares.

@@ -1,6 +1,8 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
@@ -101,6 +103,15 @@ public record PlanInputs(
         return observed.get(address) instanceof Observed.Present(var _, Entries outputs)
                 ? stored.overlaidWith(outputs)
                 : stored;
+    }
+
+    /** Returns the outputs that a resource's type can tell before a change is applied. */
+    public Entries plannedOutputs(Change change) {
+        Address address = change.address();
+        Diffing type = Diffing.of(types.of(address));
+        Observed found = observed.getOrDefault(address, new Observed.Absent());
+        return type.retainedOutputs(change, found, storedSpec(address), outputs(address))
+                .overlaidWith(type.plannedOutputs(change, found, state.lineage()));
     }
 
     public SortedMap<Address, SortedSet<Address>> desiredDependencies() {

@@ -98,6 +98,11 @@ public final class Capabilities {
             return Entries.NONE;
         }
 
+        /** Like {@link #plannedOutputs}, for those that also follow from the stored spec and the outputs so far. */
+        default Entries retainedOutputs(Change change, Observed observed, Entries storedSpec, Entries outputs) {
+            return Entries.NONE;
+        }
+
         /** Returns whether an object that exists but is not in the state is planned as an update, which shows its differences. */
         default boolean updatesExisting() {
             return false;

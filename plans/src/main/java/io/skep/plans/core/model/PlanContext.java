@@ -3,6 +3,7 @@ package io.skep.plans.core.model;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -25,6 +26,16 @@ public interface PlanContext {
 
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
+
+    /** Returns what a resource depends on in the topology. */
+    default SortedSet<Address> dependencies(Address address) {
+        return Collections.emptySortedSet();
+    }
+
+    /** Returns what a resource depended on when it was last applied. */
+    default SortedSet<Address> storedDependencies(Address address) {
+        return Collections.emptySortedSet();
+    }
 
     /** Returns the {@code lifecycle} block of a resource. */
     default Lifecycle lifecycle(Address address) {

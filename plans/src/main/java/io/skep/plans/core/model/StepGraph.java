@@ -33,6 +33,11 @@ public interface StepGraph {
         }
     }
 
+    /** Returns steps that {@code later} comes after: at least those that it waits for directly. */
+    default List<Node> predecessors(Node later) {
+        return steps().stream().filter(earlier -> comesAfter(later, earlier)).toList();
+    }
+
     /** Returns whether {@code later} is already ordered after {@code earlier}, directly or transitively. */
     boolean comesAfter(Node later, Node earlier);
 }

@@ -102,14 +102,7 @@ final class ChangePlanner {
                                 : planDesired(address, spec, resource);
                         changes.put(address, change);
                         if (!(change instanceof Change.NoOp)) {
-                            Observed observed = inputs.observed().getOrDefault(address, new Observed.Absent());
-                            plannedOutputs.put(
-                                    address,
-                                    Diffing.of(inputs.types().of(address))
-                                            .plannedOutputs(
-                                                    change,
-                                                    observed,
-                                                    inputs.state().lineage()));
+                            plannedOutputs.put(address, inputs.plannedOutputs(change));
                         }
                         checkLifecycle(address, change);
                     });

@@ -82,6 +82,16 @@ final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public SortedSet<Address> dependencies(Address address) {
+        return inputs.desired(address).map(Resource::dependencies).orElse(Collections.emptySortedSet());
+    }
+
+    @Override
+    public SortedSet<Address> storedDependencies(Address address) {
+        return inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet());
+    }
+
+    @Override
     public Optional<String> location(Address address) {
         return inputs.desired(address).map(Resource::location).filter(location -> !location.isEmpty());
     }

@@ -73,6 +73,11 @@ final class DefaultStepGraph implements StepGraph {
     }
 
     @Override
+    public List<Node> predecessors(Node later) {
+        return predecessors.get(indexOf(later)).stream().map(nodes::get).toList();
+    }
+
+    @Override
     public boolean comesAfter(Node later, Node earlier) {
         int goal = indexOf(earlier);
         return ancestorsOf(indexOf(later), goal).get(goal);

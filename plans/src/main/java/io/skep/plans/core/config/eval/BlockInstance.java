@@ -33,7 +33,7 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
     Entries referenceValue(BlockType type) {
         TreeMap<String, Value> value = new TreeMap<>(
                 type.isFromProvider() ? Map.of() : decoded.values().entries());
-        for (String output : type.outputs()) {
+        for (String output : type.outputs(decoded.values())) {
             value.put(output, unknownOutput(output));
         }
         if (!type.isFromProvider()) {

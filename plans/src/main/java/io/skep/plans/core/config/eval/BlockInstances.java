@@ -11,10 +11,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SchemaDecoder;
 import io.skep.plans.schema.SchemaDecoder.DecodedBody;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -29,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A top-level block and its instances. The instances are evaluated lazily, on first use. */
 final class BlockInstances {
@@ -183,13 +186,28 @@ final class BlockInstances {
             Optional<DecodedBody> decoded = body.find();
             diagnostics.forEach(evaluation::report);
             valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
-            TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
-            dependencies.addAll(iteration.dependencies());
+            TreeSet<Address> dependencies = new TreeSet<>(iteration.dependencies());
             dependencies.addAll(body.dependencies());
+            decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
+            dependencies.addAll(explicitDependencies);
             decoded.ifPresent(values -> evaluatedInstances.add(applyLifecycle(
                     new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
         }
         return valid ? Optional.of(evaluatedInstances) : Optional.empty();
+    }
+
+    /**
+     * With {@code for_each = host.web}, each instance would depend on all of those hosts, and could not follow its own through a
+     * replacement. So one that takes outputs from hosts depends on these hosts only.
+     */
+    private static void keepNamedHosts(SortedSet<Address> dependencies, DecodedBody body) {
+        Set<Address> named = OpaqueValues.origins(List.of(body.values())).stream()
+                .map(origin -> Address.parse(origin.resource()))
+                .filter(address -> address.is(Kinds.HOST))
+                .collect(Collectors.toSet());
+        if (!named.isEmpty()) {
+            dependencies.removeIf(dependency -> dependency.is(Kinds.HOST) && !named.contains(dependency));
+        }
     }
 
     /**

@@ -4,11 +4,13 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.ExpressionPrinter;
 import io.skep.plans.hcl.eval.SensitiveValues;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
@@ -53,9 +55,20 @@ public final class EvaluationState {
         try {
             return Optional.of(evaluator.evaluateOrThrow(expression, scope));
         } catch (EvaluationFailure failure) {
-            failure.diagnostics().forEach(this::report);
+            failure.diagnostics().forEach(diagnostic -> report(explainCloudId(diagnostic, expression)));
             return Optional.empty();
         }
+    }
+
+    /** The evaluator knows only that an object lacks an attribute, and not that hosts differ by their driver. */
+    private static Diagnostic explainCloudId(Diagnostic error, Expression expression) {
+        boolean lacksCloudId = error.summary().equals("Unsupported attribute")
+                && CloudId.outputs().stream().anyMatch(name -> error.detail().contains("\"" + name + "\""))
+                && ExpressionPrinter.print(expression).matches("(?s).*\\b(host|each)\\..*");
+        return lacksCloudId
+                ? error.withHint(
+                        "A host has this output only if its driver and settings provide it. Every host has id, address and private_address.")
+                : error;
     }
 
     /**
