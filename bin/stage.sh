@@ -55,7 +55,7 @@ create_cache() {
     mkdir "$work/$1"
     "$stage/runtime/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching \
         -XX:AOTCacheOutput="$stage/cache/$1.aot" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 \
-        -cp "$class_path" io.skep.cli.AotTrainingRun "$1" "$home" "$work/$1" >"$work/$1.log" 2>&1 || {
+        -Dskep.installation="$stage" -cp "$class_path" io.skep.cli.AotTrainingRun "$1" "$home" "$work/$1" >"$work/$1.log" 2>&1 || {
         tail -n 5 "$work/$1.log" >&2
         say "the start-up cache \"$1\" could not be created: skep works, but starts more slowly"
     }
@@ -79,7 +79,7 @@ esac
 say "creating the start-up caches"
 # A cache is valid only for jars with the modification times that it saw, and packages give every file the build's timestamp.
 timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$home/pom.xml")
-touch -d "$timestamp" "$stage"/lib/*.jar
+touch -d "$timestamp" "$stage"/lib/*.jar "$stage"/lib/providers/*.jar
 (create_cache version && create_cache validate) &
 create_cache skep
 wait $!

@@ -1,5 +1,17 @@
 package io.skep.cli;
 
+import java.io.UncheckedIOException;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.provider.protocol.ProviderLauncher;
+import java.util.Map;
+import io.skep.plans.concurrent.FanOut;
+import java.time.Duration;
+import io.skep.drivers.registry.BundledServices;
+import java.nio.ByteBuffer;
+import java.net.UnixDomainSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -51,7 +63,7 @@ final class AotTrainingRun {
      * @param arguments the cache name ({@code version}, {@code validate} or {@code skep}), skep's home directory, which
      *     contains the examples, and an empty working directory
      */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[1]);
         Path workDirectory = Path.of(arguments[2]);
         List<List<String>> commands = switch (arguments[0]) {
@@ -60,7 +72,35 @@ final class AotTrainingRun {
             default -> allCommands(home, workDirectory);
         };
         commands.forEach(command -> Main.run(command, NULL_WRITER, NULL_WRITER));
+        if (arguments[0].equals("skep")) {
+            callProvider(workDirectory);
+        }
         System.exit(0); // Exit explicitly, as Main does.
+    }
+
+    /**
+     * Makes a gRPC call that a socket accepts and never answers. Classes of another loader stay in the cache until they are needed,
+     * and are then neither parsed nor verified.
+     */
+    private static void callProvider(Path directory) throws IOException, InterruptedException {
+        Path socket = directory.resolve("s");
+        Path program = Files.writeString(directory.resolve("provider"), "#!/bin/sh\necho '1|5|unix|" + socket + "|grpc'\nexec sleep 60\n");
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
+            // An empty SETTINGS frame completes the handshake of HTTP/2.
+            var _ = FanOut.start(() -> {
+                try {
+                    return server.accept().write(ByteBuffer.wrap(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            Duration wait = Duration.ofSeconds(1);
+            BundledServices.LIBRARIES.load("providers", ProviderLauncher.class)
+                    .open(new ProviderLauncher.Program("training", "1", program, directory, Map.of(), directory.resolve("schema"), wait, wait, _ -> {}, text -> text));
+        } catch (RemoteException _) {
+            // The call timed out, as intended.
+        }
     }
 
     private static List<List<String>> validateCommands(Path home) {

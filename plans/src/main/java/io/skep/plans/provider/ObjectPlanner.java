@@ -72,7 +72,11 @@ final class ObjectPlanner {
         }
         ProviderSession session = ProviderSession.open(context, provider, providerSpec, address);
         Value config = ProviderSession.config(session.type(), question.spec());
-        note(session.client().validate(session.type(), false, config).orThrow());
+        // The same provider has accepted the same configuration before.
+        if (existing.isEmpty() || question.stored().filter(stored -> !stored.isPending() && stored.spec().equals(question.spec()))
+                .flatMap(stored -> ProviderObject.in(stored.outputs())).filter(stored -> stored.writer().equals(session.writer())).isEmpty()) {
+            note(session.client().validate(session.type(), false, config).orThrow());
+        }
         if (existing.isPresent()) {
             return planExisting(session, providerSpec, session.upgrade(existing.get()), config);
         }

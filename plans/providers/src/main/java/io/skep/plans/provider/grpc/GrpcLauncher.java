@@ -27,6 +27,11 @@ public final class GrpcLauncher implements ProviderLauncher {
         System.setProperty("io.netty.allocator.type", "unpooled");
         // Otherwise Netty lists the network interfaces to name its channels.
         System.setProperty("io.netty.machineId", "00:00:00:00:00:01");
+        System.setProperty("io.netty.processId", "1");
+    }
+
+    public GrpcLauncher() {
+        Thread.ofPlatform().daemon().name("preload gRPC").start(() -> PluginChannel.preload());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.skep.plans.provider.grpc;
 
+import java.nio.file.Path;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -61,7 +62,18 @@ final class PluginChannel {
         this.program = program;
         this.process = process;
         this.protocol = handshake.protocol();
-        this.channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(handshake.socket()))
+        this.channel = channel(handshake.socket());
+        // What a provider prints after the handshake comes through this stream, and blocks it if nothing reads.
+        var _ = send("plugin.GRPCStdio/StreamStdio", ProtoMessage.EMPTY);
+    }
+
+    /** Loads gRPC's classes, which takes half a second, while skep still reads the topology and the state. Connects to nothing. */
+    static void preload() {
+        channel(Path.of("unused")).shutdownNow();
+    }
+
+    private static ManagedChannel channel(Path socket) {
+        return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
                 .eventLoopGroup(EVENTS)
                 .withOption(ChannelOption.SO_KEEPALIVE, null)
@@ -72,8 +84,6 @@ final class PluginChannel {
                 // A create must never be sent twice.
                 .disableRetry()
                 .build();
-        // What a provider prints after the handshake comes through this stream, and blocks it if nothing reads.
-        var _ = send("plugin.GRPCStdio/StreamStdio", ProtoMessage.EMPTY);
     }
 
     int protocol() {
