@@ -1,25 +1,25 @@
 package io.skep.cli;
 
-import java.io.UncheckedIOException;
-import io.skep.plans.remote.RemoteException;
-import io.skep.plans.provider.protocol.ProviderLauncher;
-import java.util.Map;
-import io.skep.plans.concurrent.FanOut;
-import java.time.Duration;
 import io.skep.drivers.registry.BundledServices;
-import java.nio.ByteBuffer;
-import java.net.UnixDomainSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.file.attribute.PosixFilePermissions;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.provider.protocol.ProviderLauncher;
+import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs the most common commands in one JVM. The build starts this class while it creates an ahead-of-time cache, so
@@ -84,9 +84,11 @@ final class AotTrainingRun {
      */
     private static void callProvider(Path directory) throws IOException, InterruptedException {
         Path socket = directory.resolve("s");
-        Path program = Files.writeString(directory.resolve("provider"), "#!/bin/sh\necho '1|5|unix|" + socket + "|grpc'\nexec sleep 60\n");
+        Path program = Files.writeString(
+                directory.resolve("provider"), "#!/bin/sh\necho '1|5|unix|" + socket + "|grpc'\nexec sleep 60\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
+        try (ServerSocketChannel server =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
             // An empty SETTINGS frame completes the handshake of HTTP/2.
             var _ = FanOut.start(() -> {
                 try {
@@ -96,8 +98,19 @@ final class AotTrainingRun {
                 }
             });
             Duration wait = Duration.ofSeconds(1);
-            BundledServices.LIBRARIES.load("providers", ProviderLauncher.class)
-                    .open(new ProviderLauncher.Program("training", "1", program, directory, Map.of(), directory.resolve("schema"), wait, wait, _ -> {}, text -> text));
+            BundledServices.LIBRARIES
+                    .load("providers", ProviderLauncher.class)
+                    .open(new ProviderLauncher.Program(
+                            "training",
+                            "1",
+                            program,
+                            directory,
+                            Map.of(),
+                            directory.resolve("schema"),
+                            wait,
+                            wait,
+                            _ -> {},
+                            text -> text));
         } catch (RemoteException _) {
             // The call timed out, as intended.
         }

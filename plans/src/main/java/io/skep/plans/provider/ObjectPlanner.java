@@ -73,8 +73,12 @@ final class ObjectPlanner {
         ProviderSession session = ProviderSession.open(context, provider, providerSpec, address);
         Value config = ProviderSession.config(session.type(), question.spec());
         // The same provider has accepted the same configuration before.
-        if (existing.isEmpty() || question.stored().filter(stored -> !stored.isPending() && stored.spec().equals(question.spec()))
-                .flatMap(stored -> ProviderObject.in(stored.outputs())).filter(stored -> stored.writer().equals(session.writer())).isEmpty()) {
+        if (existing.isEmpty()
+                || question.stored()
+                        .filter(stored -> !stored.isPending() && stored.spec().equals(question.spec()))
+                        .flatMap(stored -> ProviderObject.in(stored.outputs()))
+                        .filter(stored -> stored.writer().equals(session.writer()))
+                        .isEmpty()) {
             note(session.client().validate(session.type(), false, config).orThrow());
         }
         if (existing.isPresent()) {

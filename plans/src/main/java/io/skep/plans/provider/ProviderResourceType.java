@@ -11,7 +11,9 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -41,7 +43,15 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
                     .orElse(stored.get().provider());
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
-            return read(session, session.upgrade(stored.get()), target);
+            Observed observed = read(session, session.upgrade(stored.get()), target);
+            if (observed instanceof Observed.Present present
+                    && StoredSecret.isIn(present.values())
+                    && !context.service(Providers.class).canStoreSecrets()) {
+                return new Observed.Unreachable(
+                        "it now has sensitive values, and the state is not encrypted",
+                        NextStep.of(encryptionRequired(target.address().toString())));
+            }
+            return observed;
         } catch (RemoteException | UserError e) {
             return unreachable(e);
         }

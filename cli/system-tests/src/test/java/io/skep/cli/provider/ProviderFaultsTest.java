@@ -241,5 +241,14 @@ class ProviderFaultsTest {
         assertThat(Files.readString(project.directory.resolve("next.plan"), StandardCharsets.ISO_8859_1))
                 .doesNotContain(password);
         project.assertNoChanges();
+
+        Files.writeString(project.directory.resolve("old.key"), project.environment.remove("SKEP_STATE_PASSPHRASE"));
+        String topology = Files.readString(project.directory.resolve("main.hcl"));
+        project.write(
+                "main.hcl",
+                topology.replace(
+                        "\"shop\" }",
+                        "\"shop\"\n state {\n encryption {\n fallback { passphrase_file = \"old.key\" }\n}\n}\n}"));
+        assertThat(project.run(1, "state", "rekey")).contains("must stay encrypted", "random_password.db");
     }
 }

@@ -176,6 +176,22 @@ class ProviderPlanningTest {
     }
 
     @Test
+    void a_state_with_an_object_of_format_1_opens() throws IOException {
+        provider.objects().put("id1", Values.textEntries(Map.of("id", "id1", "name", "www")));
+        project.write(WWW)
+                .run(
+                        0,
+                        "state",
+                        "push",
+                        Path.of("src/test/resources/formats/provider-object-1.json")
+                                .toAbsolutePath()
+                                .toString());
+        project.assertNoChanges();
+        project.write("").apply();
+        assertThat(provider.changes()).containsExactly("destroy www");
+    }
+
+    @Test
     void an_imported_object_can_be_destroyed_at_once() throws IOException {
         provider.objects().put("old", Values.textEntries(Map.of("id", "old", "name", "www")));
         project.write(WWW).run(0, "import", "fake_object.www", "old");
