@@ -8,13 +8,21 @@ import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.load.StateSettingsReader;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.keys.KeyDirectory;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunOrigin;
+import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.EncryptionKeys;
 import io.skep.plans.core.store.ProcessIdentity;
 import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.provision.tls.TopologyKeyUsage;
 import java.util.List;
 import java.util.Optional;
@@ -114,5 +122,20 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         TreeMap<String, String> environment = new TreeMap<>(skep.context().environment());
         environment.put(Workspace.VARIABLE, workspace.name());
         return new StateSettingsReader(skep.context().components().get().blocks(), environment);
+    }
+
+    /** Refuses a state that holds a provider's secrets, unless this backend encrypts it. */
+    public void requireCanStore(State state) {
+        List<Address> holders = state.resources().values().stream()
+                .filter(resource -> StoredSecret.isIn(resource.spec())
+                        || StoredSecret.isIn(ProviderObject.attributes(resource.outputs())))
+                .map(ResourceState::address)
+                .toList();
+        if (!encryption.isEnabled() && !holders.isEmpty()) {
+            throw new UserError(
+                    "The state must stay encrypted, because it holds the sensitive values of "
+                            + Wording.list(holders, 5) + " in full. Nothing was changed.",
+                    NextStep.manual("Configure a key, or destroy these resources first."));
+        }
     }
 }

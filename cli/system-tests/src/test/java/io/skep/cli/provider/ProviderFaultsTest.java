@@ -242,6 +242,11 @@ class ProviderFaultsTest {
                 .doesNotContain(password);
         project.assertNoChanges();
 
+        Path pulled = Files.writeString(project.directory.resolve("pulled.json"), project.run(0, "state", "pull"));
+        ProviderProject unencrypted =
+                new ProviderProject(project.directory.resolve("copy"), Components.real()).write("");
+        assertThat(unencrypted.run(1, "state", "push", pulled.toString())).contains("must stay encrypted");
+
         Files.writeString(project.directory.resolve("old.key"), project.environment.remove("SKEP_STATE_PASSPHRASE"));
         String topology = Files.readString(project.directory.resolve("main.hcl"));
         project.write(

@@ -1,5 +1,6 @@
 package io.skep.cli.command.state;
 
+import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.session.LockOptions;
@@ -47,11 +48,13 @@ public final class StatePushCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SkepCommand skep = RootCommand.of(spec);
-        BackendStateStore store = skep.store();
+        BackendConfig backend = skep.backend();
+        BackendStateStore store = backend.store();
         String name = file.equals("-") ? "standard input" : file;
         PulledState document = PulledState.parse(readDocument(skep));
         State pushed =
                 store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
+        backend.requireCanStore(pushed);
         try (StateLock _ = lock.acquire(store, "state push")) {
             boolean noLocalState = store instanceof LocalStateStore && !LocalStateStore.exists(skep.dataDirectory());
             if (!force && !noLocalState) {

@@ -5,21 +5,13 @@ import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.session.BackendOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.KeyDirectory;
-import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
-import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.provider.object.ProviderObject;
-import io.skep.plans.provider.object.StoredSecret;
-import io.skep.plans.resource.Address;
-import io.skep.plans.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -44,9 +36,7 @@ public final class StateRekeyCommand implements Callable<Integer> {
         Path directory = backend.workspace().directory();
         try (StateLock _ = options.lock().acquire(store, "state rekey")) {
             State state = store.load().orElseThrow(StateUpdate::noStateError);
-            if (!backend.encryption().isEnabled()) {
-                requireNoStoredSecrets(state);
-            }
+            backend.requireCanStore(state);
             State written = store.replace(state, state);
             store.reencrypt().forEach(warning -> options.print("Warning: " + warning));
             options.print(
@@ -65,20 +55,6 @@ public final class StateRekeyCommand implements Callable<Integer> {
             warnAboutOldCopies(backend);
         }
         return ExitCode.SUCCESS.number();
-    }
-
-    private static void requireNoStoredSecrets(State state) {
-        List<Address> holders = state.resources().values().stream()
-                .filter(resource -> StoredSecret.isIn(resource.spec())
-                        || StoredSecret.isIn(ProviderObject.attributes(resource.outputs())))
-                .map(ResourceState::address)
-                .toList();
-        if (!holders.isEmpty()) {
-            throw new UserError(
-                    "The state must stay encrypted, because it holds the sensitive values of "
-                            + Wording.list(holders, 5) + " in full. Nothing was changed.",
-                    NextStep.manual("Configure a key, or destroy these resources first."));
-        }
     }
 
     /** Warns about copies of the state that are still readable without the new key. */
