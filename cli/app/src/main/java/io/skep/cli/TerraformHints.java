@@ -20,12 +20,12 @@ final class TerraformHints {
                 switch (command) {
                     case "taint" -> "To replace a resource, run `skep apply -replace=ADDRESS`.";
                     case "untaint" ->
-                        "skep never marks a resource as tainted: `skep apply` resumes an incomplete one, and -replace=ADDRESS applies to one run only.";
+                        "skep never marks its own resources as tainted: `skep apply` resumes an incomplete one. To keep a provider's tainted resource, run `skep state rm`, then `skep import`.";
                     case "refresh" -> "To update the state from what exists, run `skep apply -refresh-only`.";
                     case "get", "modules" ->
                         "To fetch and list the Git modules, run `skep init`. To update them, run `skep init -upgrade`.";
                     case "providers" ->
-                        "skep has built-in drivers instead of providers. To see their fields, run `skep explain host`.";
+                        "To install the topology's providers, run `skep init`. To list them, run `skep explain provider`.";
                     case "metadata" -> "To see the blocks and fields of a topology, run `skep explain`.";
                     case "login", "logout" -> NO_CLOUD;
                     case "query" -> "To find existing resources, run `skep adopt` or `skep orphans`.";
@@ -53,7 +53,7 @@ final class TerraformHints {
                         "skep reads the backend from skep { state { ... } } on every run, so no init is needed. `skep validate` never contacts it.";
                     case "--upgrade", "--get", "--lockfile" ->
                         "Only `skep init` fetches modules. It takes -upgrade and -lockfile=readonly.";
-                    case "--plugin-dir" -> "skep has built-in drivers instead of providers, so omit this flag.";
+                    case "--plugin-dir" -> "To take providers from a directory, set SKEP_PLUGIN_DIR.";
                     case "--input", "--lock", "--lock-timeout" ->
                         init
                                 ? "`skep init` does not use the state, so omit this flag."
@@ -65,7 +65,8 @@ final class TerraformHints {
                         "The state is in .skep or in the backend of skep { state { ... } }. For a second state, run `skep workspace new NAME`. To export or import one, use `skep state pull` and `skep state push`.";
                     case "--backup", "--backup-out" ->
                         "skep keeps earlier states automatically. To list them, run `skep state generations`.";
-                    case "--generate-config-out" -> "To generate the topology of an existing swarm, run `skep adopt`.";
+                    case "--generate-config-out" ->
+                        "skep generates no blocks for a provider's resources: write the block, import it, and compare with `skep plan`. To generate the topology of an existing swarm, run `skep adopt`.";
                     case "--config" -> "To use another directory, run `skep -chdir=DIR COMMAND`.";
                     case "--chdir" -> "-chdir comes before the command: `skep -chdir=DIR COMMAND`.";
                     case "--force" ->
@@ -77,9 +78,9 @@ final class TerraformHints {
                     case "--draw-cycles", "--module-depth" ->
                         "`skep graph` always draws every module, and `skep validate` reports cycles.";
                     case "--show-sensitive" ->
-                        "The state holds no sensitive values. To compute one, run `skep console` and enter nonsensitive(VALUE).";
+                        "skep shows no sensitive values. To compute one, run `skep console` and enter nonsensitive(VALUE).";
                     case "replace-provider" ->
-                        "skep has built-in drivers instead of providers. Change the host's driver block and run `skep plan`.";
+                        "Change the provider's source in required_providers, then run `skep init` and `skep apply`.";
                     case "-v" -> command.equals("skep") ? "To see the version, run `skep version`." : null;
                     default -> null;
                 });

@@ -145,7 +145,7 @@ class FmtCommandTest {
         Files.write(directory.resolve("latin.hcl"), new byte[] {'a', '=', '"', (byte) 0xE9, '"'});
 
         assertThat(cli.run("fmt", "missing.hcl").err()).contains("No file or directory exists at HERE/missing.hcl");
-        assertThat(cli.run("fmt", "topology.json").err()).contains("only *.hcl and *.skepvars");
+        assertThat(cli.run("fmt", "topology.json").err()).contains("only *.hcl, *.tf and *.skepvars");
         assertThat(cli.run("fmt", "latin.hcl").err()).contains("latin.hcl is not valid UTF-8 text");
         assertThat(cli.run("fmt", "-", "main.hcl").err()).contains("cannot be combined with other files");
     }

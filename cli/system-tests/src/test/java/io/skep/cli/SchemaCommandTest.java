@@ -75,6 +75,19 @@ class SchemaCommandTest {
     }
 
     @Test
+    void accepts_the_blocks_of_providers() throws IOException {
+        assertThat(errors("""
+                terraform: {required_providers: {dns: {source: hashicorp/dns, version: "~> 3"}}}
+                provider: {dns: [{update: {server: ns1}}, {alias: other, update: {server: ns2}}]}
+                resource:
+                  dns_a_record_set:
+                    www: {provider: dns.other, count: 2, zone: example.org., lifecycle: {prevent_destroy: true}}
+                data: {dns_a_record_set: {db: {host: db.example.org}}}
+                """)).isEmpty();
+        assertThat(errors("resource: {dns_a_record_set: {zone: example.org.}}")).isNotEmpty();
+    }
+
+    @Test
     void accepts_every_part_of_the_language_in_yaml() throws IOException {
         String topology = """
                 "//": a comment

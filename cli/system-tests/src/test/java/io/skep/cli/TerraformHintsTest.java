@@ -26,14 +26,14 @@ class TerraformHintsTest {
         "taint thing.a, apply -replace=ADDRESS",
         "untaint thing.a, never marks",
         "refresh, apply -refresh-only",
-        "providers, drivers",
+        "providers, explain provider",
         "init -backend-config=prod.hcl, skep { state",
         "init -migrate-state, state migrate",
         "init -lock=false, does not use the state",
         "get, skep init",
         "plan -state=old.tfstate, workspace new",
         "state rm -backup=x thing.a, state generations",
-        "state replace-provider a b, drivers",
+        "state replace-provider a b, required_providers",
         "destroy -force, -auto-approve"
     })
     void an_unsupported_command_or_flag_gets_a_hint(String commandLine, String hint) {
@@ -86,10 +86,10 @@ class TerraformHintsTest {
     }
 
     @Test
-    void a_terraform_block_gets_a_hint() {
-        cli.write("backend.hcl", "terraform {}\n");
+    void a_terraform_backend_gets_a_hint() {
+        cli.write("backend.hcl", "terraform {\nbackend \"s3\" {}\n}\n");
 
-        assertThat(cli.run("plan").err()).contains("Settings go in skep");
+        assertThat(cli.run("plan").err()).contains("Configure the backend in skep");
     }
 
     @Test

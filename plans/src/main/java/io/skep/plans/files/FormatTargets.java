@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds, reads and formats the files that {@code skep fmt} operates on. */
@@ -39,26 +40,29 @@ public final class FormatTargets {
     /**
      * Returns the given files and the files in the given directories, sorted by name. Without targets, returns the
      * files in the working directory.
+     *
+     * @param isInModule whether the topology reads a {@code .tf} file; any other in a directory belongs to Terraform
      */
-    public static SortedSet<Path> find(Path directory, Collection<String> targets, boolean recursive) {
+    public static SortedSet<Path> find(
+            Path directory, Collection<String> targets, boolean recursive, Predicate<Path> isInModule) {
         SortedSet<Path> found = new TreeSet<>();
         Collection<String> effectiveTargets = targets.isEmpty() ? List.of("") : targets;
         for (String target : effectiveTargets) {
             Path path = directory.resolve(target).normalize();
             if (Files.isDirectory(path)) {
-                collect(path, recursive, found);
+                collect(path, recursive, isInModule, found);
             } else if (!Files.exists(path)) {
                 throw new UserError("No file or directory exists at " + path + ".");
-            } else if (isFormattable(path)) {
+            } else if (isFormattable(path) || isTerraform(path)) {
                 found.add(path);
             } else {
-                throw new UserError("Cannot format " + path + ": only *.hcl and *.skepvars files are supported.");
+                throw new UserError("Cannot format " + path + ": only *.hcl, *.tf and *.skepvars files are supported.");
             }
         }
         return found;
     }
 
-    private static void collect(Path directory, boolean recursive, SortedSet<Path> found) {
+    private static void collect(Path directory, boolean recursive, Predicate<Path> isInModule, SortedSet<Path> found) {
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.toList()) {
                 boolean isDirectory = Files.isDirectory(entry);
@@ -66,14 +70,20 @@ public final class FormatTargets {
                         && recursive
                         && !entry.getFileName().toString().startsWith(".")
                         && !Files.isSymbolicLink(entry)) {
-                    collect(entry, true, found);
-                } else if (!isDirectory && isFormattable(entry) && !TopologyFiles.isMetadata(entry)) {
+                    collect(entry, true, isInModule, found);
+                } else if (!isDirectory
+                        && (isFormattable(entry) || (isTerraform(entry) && isInModule.test(entry)))
+                        && !TopologyFiles.isMetadata(entry)) {
                     found.add(entry);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the directory " + directory, e);
         }
+    }
+
+    private static boolean isTerraform(Path file) {
+        return file.toString().endsWith(".tf");
     }
 
     private static boolean isFormattable(Path file) {

@@ -36,7 +36,7 @@ public final class SwarmQuery {
     }
 
     private static int run(SessionOptions options, boolean showsSwarm, QueryAction query) throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) -> {
+        return options.run(session -> session.withTopologyOrState((topology, loaded) -> {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {

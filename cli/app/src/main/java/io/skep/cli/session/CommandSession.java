@@ -21,7 +21,6 @@ import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
 import io.skep.drivers.price.PriceList;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
@@ -30,7 +29,6 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
-import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.plan.RejectionTracker;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
@@ -50,6 +48,8 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
@@ -193,13 +193,6 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return options;
     }
 
-    /** Loads the topology in the working directory and reports its diagnostics. */
-    private LoadedTopology loadTopology() {
-        LoadedTopology loaded = readTopology();
-        reporter.diagnostics(loaded.problems(), loaded.sources());
-        return loaded;
-    }
-
     /** Loads the topology in the working directory without reporting anything. */
     @Override
     public LoadedTopology readTopology() {
@@ -241,7 +234,26 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
      * instead.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
-        LoadedTopology loaded = loadTopology();
+        return run(readTopology(), action);
+    }
+
+    /**
+     * Like {@link #withTopology}, for a command that only reads the cluster. A provider that is missing or hangs does not stop it:
+     * the state then stands in for the topology.
+     */
+    public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
+        skep.shortenProviderTimeout();
+        LoadedTopology loaded = readTopology();
+        Optional<State> state = loaded.lacksProvider() ? store().load() : Optional.empty();
+        return run(
+                state.map(stored -> loaded.withState(
+                                stored, skep, options.variables().inputs(skep.directory())))
+                        .orElse(loaded),
+                action);
+    }
+
+    private ExitCode run(LoadedTopology loaded, TopologyAction action) throws InterruptedException {
+        reporter.diagnostics(loaded.problems(), loaded.sources());
         Optional<Topology> topology = loaded.topology();
         return topology.isPresent()
                 ? action.run(PlanWorkspace.recordIn(withEffectiveName(topology.get()), skep.workspace()), loaded)
@@ -318,7 +330,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                     if (event instanceof Event.StepStarted) {
                         skep.markChanged();
                     }
-                    if (watchedStore.isEmpty()) {
+                    if (watchedStore.isEmpty() && !isAboutProviderConfiguration(event)) {
                         listener.onEvent(event);
                     }
                 },
@@ -328,6 +340,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 options.lock().timeout(),
                 skep.context().redactor(),
                 skep.providers());
+    }
+
+    private static boolean isAboutProviderConfiguration(Event event) {
+        return (event instanceof Event.RefreshStarted(Address started) && started.is(Kinds.PROVIDER))
+                || (event instanceof Event.RefreshFinished(Address finished, var _) && finished.is(Kinds.PROVIDER));
     }
 
     /** Runs an action under one state lock, which the operations that it starts then share. */
@@ -406,10 +423,10 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     /** Plans against an empty state that is not stored. If there are errors, reports them and returns empty. */
-    public Optional<Plan> planWithoutState(Topology topology, LoadedTopology loaded, State empty) {
-        PlanResult result = new Planner(
-                        types(), rejectionTracker.rules(), loaded.resolver(), new SecretDigest(empty.lineage()))
-                .plan(topology, empty, new TreeMap<>(), options.toPlanOptions(false));
+    public Optional<Plan> planWithoutState(Topology topology, LoadedTopology loaded, State empty)
+            throws InterruptedException {
+        PlanResult result = new PlanOperation(operationContext(loaded.resolver(), reporter.display()))
+                .runWithoutState(topology, empty, options.toPlanOptions(false));
         if (result.plan().isEmpty()) {
             reporter.diagnostics(result.diagnostics().list(), loaded.sources());
         }

@@ -19,7 +19,11 @@ public record FieldsView(String path, String programName) {
         Table table = new Table("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
         for (Attribute attribute : schema.attributes()) {
             FieldDescription field = FieldDescription.of(attribute.name(), attribute);
-            table.addRow(field.path(), field.typeName(), field.defaultValue(), description(field));
+            table.addRow(
+                    field.path(),
+                    field.typeName(),
+                    field.defaultValue(),
+                    description(field).replaceAll("\\s*\\R\\s*", " "));
         }
         for (Nested block : schema.blocks()) {
             table.addRow(
@@ -31,8 +35,8 @@ public record FieldsView(String path, String programName) {
         return table.isEmpty() ? path + " has no fields." : table.render().stripTrailing();
     }
 
-    /** Returns the full description of one attribute. */
-    public String render(Attribute attribute) {
+    /** Returns the full description of one attribute. A provider's schema does not say what forces a replacement. */
+    public String render(Attribute attribute, boolean knowsReplacement) {
         FieldDescription field = FieldDescription.of(path, attribute);
         StringBuilder text =
                 new StringBuilder(path).append(": ").append(field.typeName()).append('\n');
@@ -40,6 +44,9 @@ public record FieldsView(String path, String programName) {
         if (!field.defaultValue().isEmpty()) {
             text.append(attribute.required() ? "Required." : "Default: " + field.defaultValue())
                     .append('\n');
+        }
+        if (!knowsReplacement) {
+            return text.toString().stripTrailing();
         }
         return text.append(
                         field.replaces()

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.service.schedule.ScheduledJob;
@@ -42,6 +43,7 @@ public final class StatusJson {
     public static Map<String, @Nullable Object> of(ClusterReading cluster, ProblemsView problems) {
         State state = cluster.state();
         List<Map<String, @Nullable Object>> resources = state.resources().keySet().stream()
+                .filter(address -> !Kinds.isPassive(address.kind()))
                 .map(address -> resourceJson(address, cluster.observed(address)))
                 .toList();
         JsonWriter.Fields document = JsonWriter.object()

@@ -41,7 +41,10 @@ public final class StatusMetrics {
                 "skep_state_serial",
                 "The serial of the state, which every run increases.",
                 state.map(State::serial).orElse(0L));
-        text.gauge("skep_resources", "Resources in the state.", resources.size());
+        text.gauge(
+                "skep_resources",
+                "Resources in the state.",
+                state.map(State::resourceCount).orElse(0));
         text.gauge(
                 "skep_resources_unfinished",
                 "Resources whose change an apply has not finished.",

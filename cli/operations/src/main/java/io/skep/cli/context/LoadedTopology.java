@@ -2,6 +2,7 @@ package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
 import io.skep.plans.core.apply.TopologyValueResolver;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
@@ -9,6 +10,7 @@ import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
@@ -19,8 +21,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,6 +84,41 @@ public record LoadedTopology(
         return new LoadedTopology(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
     }
 
+    /** Returns whether the topology could not be read because a provider's schema could not. */
+    public boolean lacksProvider() {
+        return problems.stream().anyMatch(problem -> problem.summary().equals(ProviderCatalog.UNUSABLE));
+    }
+
+    /** Returns a copy that has the state's resources for a topology, and only warns of the providers. It must not be planned. */
+    public LoadedTopology withState(State state, SkepCommand skep, List<VariableInput> inputs) {
+        SortedMap<Address, Resource> resources = new TreeMap<>();
+        state.resources().forEach((address, stored) -> {
+            // The state has only digests. Without such a resource, commands read its secrets from the swarm, and hide
+            // them.
+            if (!address.isDeposed()
+                    && (address.is(Kinds.HOST)
+                            || address.is(Kinds.ENGINE)
+                            || !OpaqueValues.containsSecret(stored.spec()))) {
+                resources.put(address, new Resource(address, stored.spec(), stored.dependencies(), "the state"));
+            }
+        });
+        SortedMap<String, String> sources = new TreeMap<>();
+        files.stream()
+                .filter(file -> file.name().endsWith(".hcl") || file.name().startsWith("topology."))
+                .forEach(file -> sources.put(file.name(), file.text()));
+        return new LoadedTopology(
+                Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),
+                List.of(),
+                problems.stream()
+                        .filter(problem -> problem.summary().equals(ProviderCatalog.UNUSABLE))
+                        .map(problem -> problem.asWarning()
+                                .withHint("The state stands in for the topology. Run `skep validate` for details."))
+                        .toList(),
+                files,
+                resolver(skep, skep.context().components().get(), sources, Map.of(), inputs),
+                reader);
+    }
+
     /** Returns the sources, for showing the lines that diagnostics refer to. */
     public Sources sources() {
         return new TopologySources(files);
@@ -131,7 +170,14 @@ public record LoadedTopology(
     /** Returns a summary such as {@code It has 3 hosts, 1 network and 2 services.} */
     public String summary() {
         SortedMap<String, Long> counts = topology.map(Topology::resources).orElseGet(TreeMap::new).keySet().stream()
-                .collect(Collectors.groupingBy(Address::kind, TreeMap::new, Collectors.counting()));
+                .map(Address::kind)
+                .filter(kind -> !kind.equals(Kinds.PROVIDER))
+                .collect(Collectors.groupingBy(
+                        kind -> kind.equals(Kinds.DATA)
+                                ? "data source"
+                                : Kinds.isProviderResource(kind) ? "provider resource" : kind,
+                        TreeMap::new,
+                        Collectors.counting()));
         if (counts.isEmpty()) {
             return "It declares no resources.";
         }

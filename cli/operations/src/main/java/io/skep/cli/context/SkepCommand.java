@@ -28,6 +28,7 @@ public abstract class SkepCommand {
     private volatile boolean changed;
     private volatile boolean stateEncrypted;
     private Optional<Providers> providers = Optional.empty();
+    private boolean impatient;
     private String invocationPrefix = "";
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -147,13 +148,26 @@ public abstract class SkepCommand {
                     .providers()
                     .orElseGet(() -> new InstalledProviders(
                             directory(),
-                            context.environment(),
+                            providerEnvironment(),
                             () -> BundledServices.LIBRARIES.load("providers", ProviderLauncher.class),
                             context.redactor(),
                             () -> stateEncrypted,
                             this::reportProgress)));
         }
         return providers.get();
+    }
+
+    /** Keeps a provider that hangs from holding up a report for minutes, unless the user has set the limit. Call it first. */
+    public synchronized void shortenProviderTimeout() {
+        impatient = true;
+    }
+
+    private Map<String, String> providerEnvironment() {
+        Map<String, String> environment = new TreeMap<>(context.environment());
+        if (impatient) {
+            environment.putIfAbsent(InstalledProviders.TIMEOUT_VARIABLE, "30s");
+        }
+        return environment;
     }
 
     public ProviderCatalog providerCatalog() {

@@ -8,6 +8,8 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -41,6 +43,10 @@ public final class StoredSecrets {
         Set<String> sensitiveImages = new TreeSet<>();
         for (ResourceState stored : state.resources().values()) {
             Address address = stored.address();
+            // A task may print a password that a provider generated.
+            OpaqueValues.leaves(ProviderObject.attributes(stored.outputs()))
+                    .flatMap(leaf -> OpaqueValues.texts(StoredSecret.content(leaf)))
+                    .forEach(redactor::registerSuspect);
             if (!SHOWN_KINDS.contains(address.kind()) || !OpaqueValues.containsSecret(stored.spec())) {
                 continue;
             }

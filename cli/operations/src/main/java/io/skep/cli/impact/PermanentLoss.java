@@ -2,6 +2,7 @@ package io.skep.cli.impact;
 
 import io.skep.drivers.host.DestroyHost;
 import io.skep.drivers.registry.Drivers;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
@@ -38,7 +39,9 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         /** The value of a secret, which neither the swarm nor the state gives back. */
         SECRET,
         /** The swarm's Raft data, certificate authority and join tokens. */
-        SWARM
+        SWARM,
+        /** A provider's resource. skep cannot know what it holds or serves. */
+        PROVIDER_RESOURCE
     }
 
     public PermanentLoss {
@@ -52,6 +55,10 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
                     .ifPresent(
                             kind -> losses.add(new PermanentLoss(planned.step().address(), kind, List.of())));
         }
+        index.plan().changes().stream()
+                .filter(change -> change instanceof Change.Delete || change instanceof Change.Replace)
+                .filter(change -> Kinds.isProviderResource(change.address().kind()))
+                .forEach(change -> losses.add(new PermanentLoss(change.address(), Kind.PROVIDER_RESOURCE, List.of())));
         Set<Address> destroyedHosts = losses.stream()
                 .filter(loss -> loss.kind() == Kind.HOST)
                 .map(loss -> loss.address().withoutDeposedSuffix())

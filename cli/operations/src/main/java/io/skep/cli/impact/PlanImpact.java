@@ -1,7 +1,9 @@
 package io.skep.cli.impact;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
  * @param drains the drained nodes in batches; the nodes of one batch may be out of service together
  * @param undrainedRestarts the hosts whose engine stops although no step drains it
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
+ * @param providerUpdates the resources that a provider changes in place, with effects that skep cannot know
  */
 public record PlanImpact(
         List<List<Drain>> drains,
@@ -24,7 +27,8 @@ public record PlanImpact(
         SwarmImpact swarm,
         Optional<QuorumMargin> quorum,
         List<PermanentLoss> losses,
-        List<VolumeImpact> volumes) {
+        List<VolumeImpact> volumes,
+        List<Address> providerUpdates) {
 
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
@@ -68,7 +72,12 @@ public record PlanImpact(
                 swarm,
                 QuorumMargin.of(index),
                 PermanentLoss.of(index, swarm),
-                VolumeImpact.fromStored(plan.metadata().forecasts()));
+                VolumeImpact.fromStored(plan.metadata().forecasts()),
+                plan.changes().stream()
+                        .filter(Change.Update.class::isInstance)
+                        .map(Change::address)
+                        .filter(address -> Kinds.isProviderResource(address.kind()))
+                        .toList());
     }
 
     /** Returns the services whose tasks may stop. */
@@ -105,6 +114,7 @@ public record PlanImpact(
                 && swarm.complete()
                 && losses.isEmpty()
                 && volumes.isEmpty()
+                && providerUpdates.isEmpty()
                 && quorum.flatMap(QuorumMargin::step).isEmpty();
     }
 }

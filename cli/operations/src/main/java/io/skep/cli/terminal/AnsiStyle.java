@@ -50,6 +50,7 @@ public enum AnsiStyle {
             case "+" -> green(symbol);
             case "~" -> yellow(symbol);
             case "-" -> red(symbol);
+            case "<=" -> cyan(symbol);
             case "-/+" -> red("-") + "/" + green("+");
             default -> symbol;
         };

@@ -102,6 +102,7 @@ class ProviderFaultsTest {
         assertThat(project.run(1, "apply", "-auto-approve"))
                 .contains("Resource is unreachable", "403")
                 .doesNotContain("will be created");
+        assertThat(project.run(0, "status")).contains("restapi_object.a could not be checked for drift", "403");
         broken = false;
         project.assertNoChanges();
         assertThat(creates).hasValue(1);

@@ -131,7 +131,8 @@ class ProviderPlanningTest {
         assertThat(FakeCloudProvider.text(provider.lastConfiguration(), "token"))
                 .isEqualTo("hunter2-is-the-token");
         assertThat(provider.objects()).isEmpty();
-        assertThat(project.run(0, "state", "list")).doesNotContain("fake");
+        assertThat(project.run(0, "state", "list") + project.run(0, "state", "list", "provider"))
+                .doesNotContain("fake");
     }
 
     @Test

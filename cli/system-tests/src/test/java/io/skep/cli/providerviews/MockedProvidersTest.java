@@ -164,9 +164,10 @@ class MockedProvidersTest {
                 write(new String(text), offset, length);
             }
         };
-        String report = project.run(output, "", 0, "rehearse", "-var=content=two", "-replace=random_password.db[1]");
+        String report = project.run(output, "", 0, "rehearse", "-var=content=two", "-replace=random_password.db[0]");
 
-        assertThat(report).containsSubsequence("Update service web", "Not rehearsed", "local_file.note");
+        assertThat(report)
+                .containsSubsequence("Create secret db", "Update service web", "Not rehearsed", "local_file.note");
         assertThat(password).hasSize(24);
         assertThat(copy)
                 .contains("real input", "standin", "placeholder")

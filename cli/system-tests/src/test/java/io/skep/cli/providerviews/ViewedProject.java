@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A topology with an encrypted state that uses the real providers {@code local} and {@code random}. */
+/** A topology with an encrypted state that, by default, uses the real providers {@code local} and {@code random}. */
 final class ViewedProject {
     private static final String REQUIREMENTS = """
             terraform {
@@ -32,9 +32,15 @@ final class ViewedProject {
 
     final Map<String, String> environment = new HashMap<>();
     private final Path directory;
+    private final Components components;
     private final FakePace clock = new FakePace();
 
     ViewedProject(Path directory) {
+        this(directory, Components.real());
+    }
+
+    ViewedProject(Path directory, Components components) {
+        this.components = components;
         this.directory = directory;
         Path target = Path.of(System.getProperty("skep.home"), "target");
         environment.put("SKEP_PLUGIN_DIR", target.resolve("providers/plugins").toString());
@@ -43,7 +49,12 @@ final class ViewedProject {
     }
 
     void topology(String blocks) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), REQUIREMENTS + blocks);
+        write("main.hcl", REQUIREMENTS + blocks);
+    }
+
+    void write(String file, String text) throws IOException {
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.writeString(directory.resolve(file), text);
     }
 
     void edit(String from, String to) throws IOException {
@@ -70,7 +81,7 @@ final class ViewedProject {
                         environment,
                         _ -> Terminal.NONE,
                         clock,
-                        Components::real));
+                        () -> components));
         assertThat(exit).as("%s%n%s", all, output).isEqualTo(exitCode);
         return output.toString();
     }

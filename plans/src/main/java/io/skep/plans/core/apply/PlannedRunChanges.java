@@ -10,6 +10,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunChange.Action;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,6 +41,7 @@ final class PlannedRunChanges {
                 case Change.Forget _ -> changes.add(of(Action.FORGET, change, List.of()));
             }
         }
+        changes.removeIf(change -> Kinds.isPassive(change.address().kind()));
         // The plan of an operation has only steps.
         if (plan.changes().isEmpty()) {
             plan.steps().stream()
@@ -53,7 +55,8 @@ final class PlannedRunChanges {
     private static RunChange of(Action action, Change change, List<Difference> differences) {
         // The key of a map or a set is the user's data, so a path ends before its first one.
         List<String> attributes = differences.stream()
-                .map(difference -> difference.path().split("\\[", 2)[0])
+                .map(difference -> difference.path()
+                        .split(Kinds.isProviderResource(change.address().kind()) ? "[.\\[]" : "\\[", 2)[0])
                 .distinct()
                 .toList();
         return new RunChange(action, change.address(), attributes, "", RunChange.Progress.NOT_STARTED);

@@ -77,11 +77,18 @@ public final class Drift {
                                 .toList();
                 yield differences.isEmpty()
                         ? List.of()
-                        : List.of(new Change.Update(address, inputs.maskedStoredSpec(address), values, differences));
+                        : List.of(new Change.Update(address, before(inputs, stored), values, differences));
             }
             case Observed.Absent _ ->
-                List.of(new Change.Delete(address, inputs.maskedStoredSpec(address), "it no longer exists"));
+                List.of(new Change.Delete(address, before(inputs, stored), "it no longer exists"));
             case Observed.Foreign _, Observed.Unreachable _ -> List.of();
         };
+    }
+
+    /** The attributes of a provider's object are its outputs. */
+    private static Entries before(PlanInputs inputs, ResourceState stored) {
+        return Deciding.hasObject(stored.outputs())
+                ? Entries.NONE.updatedWith(stored.outputs().with(Deciding.OBJECT, Value.NOTHING))
+                : inputs.maskedStoredSpec(stored.address());
     }
 }

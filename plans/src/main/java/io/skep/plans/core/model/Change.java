@@ -29,7 +29,12 @@ public sealed interface Change {
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
         public String symbol() {
-            return address.is(Kinds.DATA) ? "<=" : "+";
+            return isRead() ? "<=" : "+";
+        }
+
+        /** Returns whether this reads a data source, and so creates nothing. */
+        public boolean isRead() {
+            return address.is(Kinds.DATA);
         }
     }
 

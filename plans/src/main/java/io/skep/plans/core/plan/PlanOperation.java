@@ -66,6 +66,14 @@ public final class PlanOperation {
         }
     }
 
+    /** Plans against an empty state that is not stored. Only providers are asked; all else is taken to be absent. */
+    public PlanResult runWithoutState(Topology topology, State empty, PlanOptions options) throws InterruptedException {
+        SortedMap<Address, Resource> provided = new TreeMap<>(topology.resources());
+        provided.keySet().removeIf(address -> !Kinds.isFromProvider(address.kind()));
+        RefreshSnapshot refresh = new Refresher(context).refresh(empty, provided, topology.name());
+        return plan(topology, empty, refresh, options, List.of(), decide(topology, empty, refresh, options));
+    }
+
     /** Asks the planner's questions, all that are open at once, until none is left. */
     private Map<Address, Decision> decide(Topology topology, State state, RefreshSnapshot refresh, PlanOptions options)
             throws InterruptedException {

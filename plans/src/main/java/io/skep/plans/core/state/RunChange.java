@@ -3,6 +3,7 @@ package io.skep.plans.core.state;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,7 @@ public record RunChange(Action action, Address address, List<String> attributes,
             }
         }
         removed.forEach(resource -> changes.add(of(Action.FORGET, resource.address(), "")));
+        changes.removeIf(change -> change.address().is(Kinds.PROVIDER));
         return changes;
     }
 

@@ -4,6 +4,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import java.util.Collections;
 import java.util.Optional;
@@ -34,6 +35,13 @@ public record State(
     /** Returns the state of a resource, or empty if it is not in the state. */
     public Optional<ResourceState> resource(Address address) {
         return Optional.ofNullable(resources.get(address));
+    }
+
+    /** Returns the number of resources, without provider configurations and data sources. */
+    public int resourceCount() {
+        return (int) resources.keySet().stream()
+                .filter(address -> !Kinds.isPassive(address.kind()))
+                .count();
     }
 
     /** Returns a copy with one resource added or replaced. */

@@ -3,6 +3,7 @@ package io.skep.plans.core.state;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -33,6 +34,10 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     public static StateMove of(List<Address> from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address source : from) {
+            if (source.is(Kinds.PROVIDER)) {
+                throw new UserError("Cannot move " + source
+                        + ": a provider configuration follows the topology. Nothing was changed.");
+            }
             if (!source.kind().equals(to.kind())) {
                 throw new UserError("Cannot move " + source + " to " + to + ": the resource kinds " + source.kind()
                         + " and " + to.kind() + " differ. Nothing was changed.");
@@ -60,7 +65,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     public static StateMove ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address source : state.resources().keySet()) {
-            if (source.isInModule(from.toString())) {
+            // Objects name their provider configuration, so it stays until an apply has given them the new one.
+            if (source.isInModule(from.toString()) && !source.is(Kinds.PROVIDER)) {
                 moves.put(
                         source,
                         source.afterModuleMove(from, to)
@@ -79,13 +85,14 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
 
     private static SortedSet<Address> dependentsFromSameBlock(Address source, State state) {
         SortedSet<Address> dependents = new TreeSet<>(List.of(source));
-        boolean added = true;
+        boolean added = !Kinds.isFromProvider(source.kind());
         while (added) {
             added = state.resources().values().stream()
                     .filter(candidate ->
                             candidate.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
                     .map(ResourceState::address)
-                    .filter(candidate -> candidate.as(source.kind()).equals(source))
+                    .filter(candidate ->
+                            candidate.as(source.kind()).equals(source) && !Kinds.isFromProvider(candidate.kind()))
                     .toList()
                     .stream()
                     .anyMatch(candidate -> dependents.add(candidate));

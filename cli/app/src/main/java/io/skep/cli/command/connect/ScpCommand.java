@@ -47,7 +47,7 @@ public final class ScpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> copy(session, loaded)));
+        return options.run(session -> session.withTopologyOrState((_, loaded) -> copy(session, loaded)));
     }
 
     private ExitCode copy(CommandSession session, LoadedTopology loaded) throws InterruptedException {

@@ -28,7 +28,8 @@ public final class AuditCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) -> audit(session, topology, loaded)));
+        return options.run(
+                session -> session.withTopologyOrState((topology, loaded) -> audit(session, topology, loaded)));
     }
 
     private ExitCode audit(CommandSession session, Topology topology, LoadedTopology loaded)

@@ -38,7 +38,8 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) -> diagnose(session, topology, loaded)));
+        return options.run(
+                session -> session.withTopologyOrState((topology, loaded) -> diagnose(session, topology, loaded)));
     }
 
     private ExitCode diagnose(CommandSession session, Topology topology, LoadedTopology loaded)

@@ -59,7 +59,8 @@ public final class GraphCommand implements Callable<Integer> {
                 ? loadTopology().map(topology -> DependencyGraph.of(topology.resources()))
                 : Optional.of(DependencyGraph.of(PlanFile.read(
                         skep.directory().resolve(plan),
-                        skep.context().components().get().types())));
+                        skep.context().components().get().types(),
+                        skep.backend().encryption())));
         graph.ifPresent(found -> skep.context().out().print(render(found)));
         skep.context().out().flush();
         return (graph.isPresent() ? ExitCode.SUCCESS : ExitCode.FAILED).number();

@@ -61,7 +61,7 @@ public final class StatusCommand implements Callable<Integer> {
                     "-prometheus describes one workspace. Run the command for each, with SKEP_WORKSPACE=NAME.");
         }
         CommandSession.SessionAction action =
-                session -> session.withTopology((topology, loaded) -> showStatus(session, topology, loaded));
+                session -> session.withTopologyOrState((topology, loaded) -> showStatus(session, topology, loaded));
         return prometheus
                 ? options.runReportingToStandardError(action)
                 : workspaces.run(options, WorkspaceOptions.Use.EXISTING, false, action);

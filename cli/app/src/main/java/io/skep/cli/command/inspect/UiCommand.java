@@ -65,7 +65,7 @@ public final class UiCommand implements Callable<Integer> {
                 parse("-interval", interval),
                 parse("-drift-interval", driftInterval),
                 doctorInterval.matches("0[smh]?") ? Duration.ZERO : parse("-doctor-interval", doctorInterval));
-        return options.run(session -> session.withTopology((_, loaded) -> serve(session, loaded, intervals)));
+        return options.run(session -> session.withTopologyOrState((_, loaded) -> serve(session, loaded, intervals)));
     }
 
     private ExitCode serve(CommandSession session, LoadedTopology initial, FleetWatcher.Intervals intervals)

@@ -12,6 +12,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -34,7 +35,10 @@ public final class ImportCommand implements Callable<Integer> {
             description = "The resource's address in the topology, such as host.web.")
     private String address = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "The resource's own name, ID or network address.")
+    @Parameters(
+            index = "1",
+            paramLabel = "ID",
+            description = "The resource's own name, ID or network address, or the ID that its provider defines.")
     private String id = "";
 
     @Override
@@ -49,6 +53,10 @@ public final class ImportCommand implements Callable<Integer> {
                             + " -replace, -refresh-only or -forget-unreachable.");
         }
         Address target = parseAddress();
+        if (Kinds.isPassive(target.kind())) {
+            throw new UserError(
+                    "Cannot import " + target + ": data sources and provider configurations follow the topology.");
+        }
         if (session.store()
                 .load()
                 .flatMap((State state) -> state.resource(target))

@@ -92,7 +92,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private ExitCode write(BackendStateStore store, SalvageResult salvaged, RecoveryResult recovery) {
         recovery.adopted().forEach(address -> print("Found and imported: " + address));
         recovery.findings().forEach(this::print);
-        int resourceCount = recovery.state().resources().size();
+        int resourceCount = recovery.state().resourceCount();
         if (salvaged.intact()
                 && recovery.adopted().isEmpty()
                 && recovery.state().isNeverApplied()) {

@@ -45,7 +45,7 @@ public final class StateGenerationsCommand implements Callable<Integer> {
                 .orElse(generation.opened().isPresent() ? "  interrupted" : "");
         String contents = generation
                 .state()
-                .map(state -> "  " + state.resources().size() + " resources")
+                .map(state -> "  " + state.resourceCount() + " resources")
                 .orElse("  no readable snapshot");
         return generation.serial() + "  " + operation + time + outcome + contents;
     }

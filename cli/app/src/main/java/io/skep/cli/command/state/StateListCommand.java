@@ -5,6 +5,7 @@ import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,7 +28,7 @@ public final class StateListCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "ADDRESS",
             description =
-                    "Filter by resource type (host), resource (host.web), module (module.app) or instance address.")
+                    "Filter by resource type (host), resource (host.web), module (module.app) or instance address. Provider configurations are listed only for the filter provider.")
     private final List<String> filters = new ArrayList<>();
 
     @Override
@@ -42,6 +43,9 @@ public final class StateListCommand implements Callable<Integer> {
     }
 
     private boolean matchesFilter(Address address) {
+        if (address.is(Kinds.PROVIDER)) {
+            return filters.contains(Kinds.PROVIDER) || filters.contains(address.toString());
+        }
         return filters.isEmpty()
                 || filters.stream()
                         .anyMatch(filter -> filter.equals(address.toString())

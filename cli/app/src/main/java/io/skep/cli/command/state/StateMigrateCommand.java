@@ -57,6 +57,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
         try (StateLock _ = options.lock().acquire(source, "state migrate");
                 StateLock _ = options.lock().acquire(destination, "state migrate")) {
             State state = source.load().orElseThrow(StateUpdate::noStateError);
+            backend.requireCanStore(state);
             if (destination.generations().latestSerial().orElse(0L) > 0) {
                 throw new UserError("A state already exists in " + destination.location()
                         + ". Nothing was migrated. To overwrite it with"
@@ -65,7 +66,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
             source.history().copyTo(destination.history()).forEach(warning -> options.print("Warning: " + warning));
             State moved = destination.supersede(state);
             options.print("Migrated the state to " + destination.location() + ", with "
-                    + moved.resources().size() + " resources and serial " + moved.serial()
+                    + moved.resourceCount() + " resources and serial " + moved.serial()
                     + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
         archiveLocalState(backend.skep().dataDirectory());

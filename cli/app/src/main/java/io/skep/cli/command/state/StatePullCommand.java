@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "pull",
         description = {
             "Print the state as a JSON document.",
-            "skep state push reads this format. Sensitive values appear only as salted hashes, and generated keys are encrypted."
+            "skep state push reads this format. Sensitive values appear only as salted hashes, and generated keys are encrypted. The secrets of providers' resources appear in full."
         },
         footer = "  skep state pull")
 public final class StatePullCommand implements Callable<Integer> {

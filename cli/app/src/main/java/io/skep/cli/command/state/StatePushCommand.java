@@ -68,7 +68,7 @@ public final class StatePushCommand implements Callable<Integer> {
             State written = store.supersede(pushed);
             skep.context()
                     .out()
-                    .println("Pushed the state, with " + written.resources().size() + " resources and serial "
+                    .println("Pushed the state, with " + written.resourceCount() + " resources and serial "
                             + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
         Workspaces.warnOfOthers(skep, List.of(), "state push FILE");

@@ -5,9 +5,12 @@ import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.session.LockOptions;
 import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateAddresses;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -51,6 +54,16 @@ public final class StateRmCommand implements Callable<Integer> {
             for (Address address : matched) {
                 after = after.without(address);
             }
+            for (ResourceState kept : after.resources().values()) {
+                for (Address needed : kept.dependencies()) {
+                    if (needed.is(Kinds.PROVIDER)
+                            && matched.contains(needed)
+                            && Kinds.isProviderResource(kept.address().kind())) {
+                        throw new UserError("Cannot remove " + needed + ", because " + kept.address()
+                                + " needs it. Nothing was changed.");
+                    }
+                }
+            }
             return after;
         });
         matched.forEach(address -> skep.context().out().println((dryRun ? "Would remove " : "Removed ") + address));
@@ -58,6 +71,12 @@ public final class StateRmCommand implements Callable<Integer> {
                 .out()
                 .println(
                         "No real resource was changed. The next apply manages a removed resource again if it is still in the topology.");
+        if (matched.stream().anyMatch(address -> Kinds.isProviderResource(address.kind()))) {
+            skep.context()
+                    .out()
+                    .println(
+                            "A provider cannot find its resource again, and creates another unless you run `skep import` first.");
+        }
         return ExitCode.SUCCESS.number();
     }
 }

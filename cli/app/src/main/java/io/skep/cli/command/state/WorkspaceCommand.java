@@ -131,7 +131,7 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private void requireEmpty(BackendStateStore store, String name) {
-        int resourceCount = store.load().map(state -> state.resources().size()).orElse(0);
+        int resourceCount = store.load().map(state -> state.resourceCount()).orElse(0);
         if (resourceCount > 0) {
             throw new UserError("Workspace \"" + name + "\" still has " + resourceCount
                     + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " "

@@ -8,6 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.provision.bundle.BundleBuilder;
 import io.skep.provision.bundle.BundleBuilder.EngineSelection;
@@ -95,6 +96,10 @@ public final class BundleCommand implements Callable<Integer> {
                         manifest.images().size(),
                         Wording.plural(manifest.images().size(), "image"),
                         manifest.architecture().dockerName()));
+        if (topology.get().resources().keySet().stream().anyMatch(address -> address.is(Kinds.PROVIDER))) {
+            print(
+                    "The bundle has no providers, because they run where skep runs. Without a network there, set SKEP_PLUGIN_DIR to a mirror.");
+        }
         return ExitCode.SUCCESS.number();
     }
 

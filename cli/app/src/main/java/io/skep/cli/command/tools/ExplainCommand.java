@@ -5,6 +5,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.FieldsView;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
@@ -18,11 +19,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Describes the blocks and fields of a topology. Reads no topology and contacts no host. */
+/** Describes the blocks and fields of a topology. Contacts no host, and reads the topology only to describe its providers. */
 @Command(
         name = "explain",
         description = "Describe the blocks and fields of a topology.",
-        footer = {"  skep explain service.update", "  skep explain host.driver.aws"})
+        footer = {
+            "  skep explain service.update",
+            "  skep explain host.driver.aws",
+            "  skep explain dns_a_record_set.addresses",
+            "  skep explain data.local_file",
+            "  skep explain provider.aws"
+        })
 public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -32,7 +39,8 @@ public final class ExplainCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "BLOCK[.FIELD]",
-            description = "A block, a nested block or a field. Default: list all blocks.")
+            description =
+                    "A block, a nested block or a field, also of a provider that the topology requires. Default: list all blocks.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private String path;
 
@@ -47,25 +55,44 @@ public final class ExplainCommand implements Callable<Integer> {
     private String renderBlockList(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
         return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation()
-                + " explain " + names.getFirst();
+                + " explain " + names.getFirst() + "\nTo list what the topology's providers offer, run: "
+                + skep.invocation() + " explain resource (or data, or provider)";
     }
 
     private String explain(List<BlockType> blocks) {
         List<String> segments = List.of(path.split("\\.", -1));
-        Schema schema = blocks.stream()
-                .filter(block -> block.name().equals(segments.getFirst()))
-                .findFirst()
-                .map(BlockType::schema)
+        String first = segments.getFirst();
+        Optional<BlockType> own =
+                blocks.stream().filter(block -> block.name().equals(first)).findFirst();
+        if (own.isPresent()) {
+            return explain(own.get().schema(), segments, 1, true);
+        }
+        Optional<ProviderReference> providers =
+                Optional.of(first).filter(ProviderReference::covers).map(_ -> new ProviderReference(skep));
+        if (providers.isPresent() && !Kinds.isProviderResource(first)) {
+            return segments.size() == 1
+                    ? providers.get().list(first)
+                    : explain(providers.get().schema(first, segments.get(1)), segments, 2, false);
+        }
+        Schema schema = providers
+                .filter(found -> !found.isEmpty())
+                .map(found -> found.schema(Kinds.RESOURCE, first))
                 .orElseThrow(() -> unknownName(
-                        segments.getFirst(),
+                        first,
                         "a topology",
                         blocks.stream().map(BlockType::name).toList()));
-        for (int index = 1; index < segments.size(); index++) {
+        return explain(schema, segments, 1, false);
+    }
+
+    /** Follows the segments from {@code start}. Only skep's {@code own} schemas say which changes replace a resource. */
+    private String explain(Schema root, List<String> segments, int start, boolean own) {
+        Schema schema = root;
+        for (int index = start; index < segments.size(); index++) {
             String segment = segments.get(index);
             String parentPath = String.join(".", segments.subList(0, index));
             Optional<Attribute> attribute = schema.attribute(segment);
             if (attribute.isPresent() && index == segments.size() - 1) {
-                return view().render(attribute.get());
+                return view().render(attribute.get(), own);
             }
             Schema parentSchema = schema;
             Nested block =

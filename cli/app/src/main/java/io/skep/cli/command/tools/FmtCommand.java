@@ -4,18 +4,23 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.diff.UnifiedDiff;
+import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.FormatTargets;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.SourceFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +29,10 @@ import picocli.CommandLine.ParentCommand;
 /** Formats topology and variable files, changing only white space. A file with a syntax error is left unchanged. */
 @Command(
         name = "fmt",
-        description = {"Format *.hcl and *.skepvars files.", "Changes only white space."},
+        description = {
+            "Format *.hcl and *.skepvars files.",
+            "Changes only white space. Also formats a *.tf file that is named, or is in a module that the topology calls."
+        },
         footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
 public final class FmtCommand implements Callable<Integer> {
     private static final String STDIN = "-";
@@ -70,6 +78,7 @@ public final class FmtCommand implements Callable<Integer> {
     @Option(names = "--no-color", description = "Disable colored output.")
     private boolean noColor;
 
+    private @Nullable Set<Path> topologyFiles;
     private boolean hasErrors;
     private boolean hasUnformatted;
 
@@ -82,11 +91,25 @@ public final class FmtCommand implements Callable<Integer> {
             }
             formatStandardInput();
         } else {
-            FormatTargets.find(skep.directory(), targets, recursive).forEach(this::formatFile);
+            FormatTargets.find(skep.directory(), targets, recursive, this::isInModule)
+                    .forEach(this::formatFile);
         }
         skep.context().out().flush();
         ExitCode exit = hasErrors ? ExitCode.FAILED : check && hasUnformatted ? ExitCode.UNFORMATTED : ExitCode.SUCCESS;
         return exit.number();
+    }
+
+    /** The topology's errors are not this command's concern: a module that it cannot reach is left alone. */
+    private boolean isInModule(Path file) {
+        if (topologyFiles == null) {
+            TopologyReader reader = new TopologyReader(
+                    skep.context().components().get().blocks(), skep.environment(), new Diagnostics());
+            reader.readModules(skep.directory());
+            topologyFiles = reader.files().stream()
+                    .map(read -> skep.directory().resolve(read.name()).normalize())
+                    .collect(Collectors.toSet());
+        }
+        return topologyFiles.contains(file);
     }
 
     private void formatStandardInput() {

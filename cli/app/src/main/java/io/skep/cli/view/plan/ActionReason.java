@@ -4,6 +4,9 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,6 +21,8 @@ public final class ActionReason {
     public static String action(Change change, Plan plan) {
         if (!(change instanceof Change.NoOp)) {
             return JsonFragments.action(change);
+        } else if (change.address().is(Kinds.PROVIDER)) {
+            return "noop";
         } else if (plan.metadata().imports().containsKey(change.address())) {
             return "import";
         }
@@ -37,6 +42,13 @@ public final class ActionReason {
                     case TRIGGERED -> "replace_by_triggers";
                 };
             case Change.Delete delete -> deleteReason(delete.address(), plan);
+            case Change.Create create
+            when create.isRead() ->
+                Optional.ofNullable(plan.desired().get(create.address())).stream()
+                                .allMatch(data -> OpaqueValues.origins(List.of(data.spec()))
+                                        .isEmpty())
+                        ? "read_because_dependency_pending"
+                        : "read_because_config_unknown";
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> "";
         };
     }
@@ -47,6 +59,7 @@ public final class ActionReason {
             case "replace_because_cannot_update" -> "cannot_update";
             case "replace_by_request" -> "requested";
             case "replace_by_triggers" -> "replace_triggered_by";
+            case "replace_because_tainted" -> "tainted";
             case String other -> other;
         };
     }

@@ -29,9 +29,11 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
     static ChangeDescription planned(Change change, PlanMetadata metadata, AnsiStyle style) {
         String action = switch (change) {
             case Change.NoOp _ -> "will be imported";
-            case Change.Create _ -> "will be created";
+            case Change.Create create -> create.isRead() ? "will be read during apply" : "will be created";
             case Change.Update _ -> "will be updated in place";
-            case Change.Replace _ -> "must be " + style.red("replaced");
+            case Change.Replace replace ->
+                (replace.cause() == Change.Cause.TAINTED ? "is tainted, so must be " : "must be ")
+                        + style.red("replaced");
             case Change.Delete _ -> "will be " + style.red("destroyed");
             case Change.Forget _ -> "will be removed from the state, but will not be destroyed";
         };
@@ -129,7 +131,8 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> Optional.empty();
             case Change.Create create -> Optional.of(DiffRows.ofValue("+", create.after()));
-            case Change.Delete delete -> Optional.of(DiffRows.ofValue("-", delete.before()));
+            case Change.Delete delete ->
+                Optional.of(DiffRows.ofValue("-", ProviderValues.shown(delete.address(), delete.before())));
             case Change.Update update -> Optional.of(rows(change, update.differences(), update.after()));
             case Change.Replace replace -> Optional.of(rows(change, replace.differences(), replace.after()));
         };

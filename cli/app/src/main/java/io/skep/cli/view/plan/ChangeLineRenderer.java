@@ -49,11 +49,17 @@ final class ChangeLineRenderer {
     private static String describe(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "";
-            case Change.Create create -> create.resumed() ? "already exists" : "";
+            case Change.Create create ->
+                create.isRead() ? "read during apply" : create.resumed() ? "already exists" : "";
             case Change.Update update -> attributeNames(update.differences());
             case Change.Replace replace ->
                 switch (replace.cause()) {
-                    case DIFFERENCES, NEEDS -> attributeNames(replace.differences());
+                    // Every computed attribute of a provider's object differs too, which would bury the cause.
+                    case DIFFERENCES, NEEDS ->
+                        attributeNames(replace.differences().stream()
+                                .filter(difference ->
+                                        difference.forcesReplacement() || !ProviderValues.isObject(change.address()))
+                                .toList());
                     case TAINTED, REQUESTED, TRIGGERED -> JsonFragments.reason(replace);
                 };
             case Change.Delete delete -> delete.reason();

@@ -81,7 +81,7 @@ final class ChangeView {
                 ? style.bold("  # " + ControlCharacters.escapeName(previousAddress)) + " has moved to "
                         + style.bold(address) + "\n\n"
                 : style.bold("  # " + address) + " " + description.action() + "\n"
-                        + body(change.address().kind(), change.address().name(), description);
+                        + body(change.address(), description);
         return new ChangeBlock(change.symbol(), 1, address, text);
     }
 
@@ -92,17 +92,17 @@ final class ChangeView {
         StringBuilder text = new StringBuilder(style.bold("  # " + subject) + " " + description.pluralAction() + ":\n");
         lines.forEach(line -> text.append(style.bold("  #   " + line)).append('\n'));
         boolean oneName = addresses.stream().allMatch(address -> address.name().equals(first.name()));
-        text.append(body(first.kind(), oneName ? first.name() : "*", description));
+        text.append(body(oneName ? first : Address.of(first.kind(), "*"), description));
         String title = subject + ": " + lines.getFirst() + (lines.size() > 1 ? " ..." : "");
         return new ChangeBlock(description.symbol(), addresses.size(), title, text.toString());
     }
 
-    private String body(String kind, String name, ChangeDescription description) {
+    private String body(Address address, ChangeDescription description) {
         StringBuilder out = new StringBuilder();
         description.notes().forEach(note -> out.append("  # (").append(note).append(")\n"));
         description.rows().ifPresent(rows -> {
             out.repeat(' ', 3 - description.symbol().length()).append(style.symbol(description.symbol()));
-            out.append(" " + kind + " \"" + ControlCharacters.escapeName(name) + "\" {\n");
+            out.append(" " + BlockName.of(address).header() + " {\n");
             new DiffRowRenderer(style, out).write(rows, ATTRIBUTE_COLUMN);
             out.append("    }\n");
         });

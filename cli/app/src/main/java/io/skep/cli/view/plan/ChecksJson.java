@@ -35,11 +35,12 @@ final class ChecksJson {
     }
 
     private static JsonWriter.Fields resourceAddress(Address address) {
+        BlockName block = BlockName.of(address);
         return JsonWriter.object()
                 .with("kind", "resource")
-                .with("mode", "managed")
-                .with("type", address.kind())
-                .with("name", address.name())
+                .with("mode", block.mode())
+                .with("type", block.type())
+                .with("name", block.name())
                 .with("to_display", address.block().toString());
     }
 

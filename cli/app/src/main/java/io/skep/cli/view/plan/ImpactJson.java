@@ -46,7 +46,11 @@ public final class ImpactJson {
                         "volumes",
                         impact.volumes().stream().map(ImpactJson::volume).toList())
                 .with("quorum", impact.quorum().map(ImpactJson::quorum).orElse(null))
-                .with("losses", impact.losses().stream().map(ImpactJson::loss).toList());
+                .with("losses", impact.losses().stream().map(ImpactJson::loss).toList())
+                .withIf(
+                        !impact.providerUpdates().isEmpty(),
+                        "provider_updates",
+                        impact.providerUpdates().stream().map(Address::toString).toList());
     }
 
     private static JsonWriter.Fields volume(VolumeImpact volume) {

@@ -94,7 +94,11 @@ public final class ImpactView {
                         volumes(impact.volumes(), true)),
                 new Topic("Services that may restart or stop", false, services(impact.services())),
                 new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
-                new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData()))));
+                new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData())),
+                new Topic(
+                        "Provider resources changed in place",
+                        false,
+                        addresses(impact.providerUpdates(), "skep cannot know what that interrupts or erases"))));
         topics.removeIf(topic -> topic.items().isEmpty());
         if (!impact.swarm().complete()) {
             topics.add(new Topic(
@@ -104,6 +108,7 @@ public final class ImpactView {
         if (!impact.losses().isEmpty()) {
             topics.add(new Topic("Lost for good", true, losses(impact.losses())));
         } else if (impact.leavingData().isEmpty()
+                && impact.providerUpdates().isEmpty()
                 && volumes(impact.volumes(), true).isEmpty()) {
             topics.add(new Topic("Nothing is lost for good", false, List.of()));
         }
@@ -253,6 +258,8 @@ public final class ImpactView {
                 case VOLUME -> "the data";
                 case SECRET -> "the value, unless you have a copy";
                 case SWARM -> "its Raft data, certificate authority and join tokens";
+                case PROVIDER_RESOURCE ->
+                    "skep cannot know what " + (ofKind.size() == 1 ? "it holds or serves" : "they hold or serve");
             };
             if (kind == PermanentLoss.Kind.LOCAL_VOLUMES) {
                 ofKind.forEach(loss ->

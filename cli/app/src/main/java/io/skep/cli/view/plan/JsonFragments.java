@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class JsonFragments {
     private JsonFragments() {}
 
-    /** Returns {@code create}, {@code update}, {@code replace}, {@code delete}, {@code remove} or {@code noop}. */
+    /** Returns {@code create}, {@code read}, {@code update}, {@code replace}, {@code delete}, {@code remove} or {@code noop}. */
     public static String action(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "noop";
-            case Change.Create _ -> "create";
+            case Change.Create create -> create.isRead() ? "read" : "create";
             case Change.Update _ -> "update";
             case Change.Replace _ -> "replace";
             case Change.Delete _ -> "delete";
@@ -39,7 +39,7 @@ public final class JsonFragments {
     static List<String> actions(Change change) {
         return switch (change) {
             case Change.NoOp _ -> List.of("no-op");
-            case Change.Create _ -> List.of("create");
+            case Change.Create create -> List.of(action(create));
             case Change.Update _ -> List.of("update");
             case Change.Replace replace ->
                 replace.createBeforeDestroy() ? List.of("create", "delete") : List.of("delete", "create");
@@ -49,13 +49,14 @@ public final class JsonFragments {
     }
 
     public static JsonWriter.Fields resource(Address address) {
+        BlockName block = BlockName.of(address);
         return JsonWriter.object()
                 .with("addr", address.toString())
                 .with("module", address.module())
                 .with("resource", address.withModule("").toString())
-                .with("implied_provider", "skep")
-                .with("resource_type", address.kind())
-                .with("resource_name", address.name())
+                .with("implied_provider", block.impliedProvider())
+                .with("resource_type", block.type())
+                .with("resource_name", block.name())
                 .with("resource_key", key(address));
     }
 
@@ -76,7 +77,7 @@ public final class JsonFragments {
             case Change.NoOp _, Change.Create _, Change.Forget _ -> Value.NOTHING;
             case Change.Update update -> update.before();
             case Change.Replace replace -> replace.before();
-            case Change.Delete delete -> delete.before();
+            case Change.Delete delete -> ProviderValues.shown(delete.address(), delete.before());
         };
     }
 
@@ -94,6 +95,7 @@ public final class JsonFragments {
         return switch (change) {
             case Change.Delete delete -> delete.reason();
             case Change.Forget forget -> forget.reason();
+            case Change.Create create when create.isRead() -> "it depends on a pending change";
             case Change.Create create ->
                 create.resumed() ? "it already exists, at least in part; skep will finish setting it up" : "";
             case Change.Replace replace ->

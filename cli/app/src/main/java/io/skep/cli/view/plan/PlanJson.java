@@ -2,15 +2,17 @@ package io.skep.cli.view.plan;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,7 +45,7 @@ public final class PlanJson {
                 .with("format_version", "1.2")
                 .with("skep_version", version)
                 .with("variables", variables(plan.variables()))
-                .with("planned_values", values(plan.outputs(), plannedResources(plan)))
+                .with("planned_values", values(plan.outputs(), plannedResources(plan, priorState)))
                 .with(
                         "resource_drift",
                         plan.drift().stream()
@@ -52,6 +54,8 @@ public final class PlanJson {
                 .with(
                         "resource_changes",
                         plan.changes().stream()
+                                .filter(change -> !(change instanceof Change.NoOp
+                                        && Kinds.isPassive(change.address().kind())))
                                 .map(change -> changeJson(change, plan, true))
                                 .toList())
                 .with("output_changes", outputChanges(plan, priorState));
@@ -80,6 +84,7 @@ public final class PlanJson {
     /** Returns the state document as an object that can be embedded in another document. */
     public JsonWriter.Fields stateDocument(State state) {
         List<JsonWriter.Fields> resources = state.resources().values().stream()
+                .filter(stored -> !stored.address().is(Kinds.PROVIDER))
                 .map(PlanJson::storedResource)
                 .toList();
         return JsonWriter.object()
@@ -116,27 +121,50 @@ public final class PlanJson {
         return fields;
     }
 
-    private static List<JsonWriter.Fields> plannedResources(Plan plan) {
-        return plan.desired().values().stream().map(PlanJson::plannedResource).toList();
+    private static List<JsonWriter.Fields> plannedResources(Plan plan, Optional<State> priorState) {
+        // A provider's object has more attributes than its block sets.
+        Map<Address, Value> objects = new HashMap<>();
+        for (Change change : plan.changes()) {
+            if (ProviderValues.isObject(change.address())) {
+                (change instanceof Change.NoOp
+                                ? priorState
+                                        .flatMap(state -> state.resource(change.address()))
+                                        .<Value>map(ProviderValues::attributes)
+                                : Optional.of(JsonFragments.after(change)))
+                        .ifPresent(values -> objects.put(change.address(), values));
+            }
+        }
+        return plan.desired().values().stream()
+                .filter(resource -> !resource.address().is(Kinds.PROVIDER))
+                .map(resource -> plannedResource(
+                        resource.address(),
+                        objects.getOrDefault(
+                                resource.address(), ProviderValues.shown(resource.address(), resource.spec()))))
+                .toList();
     }
 
-    private static JsonWriter.Fields plannedResource(Resource resource) {
-        return addressFields(resource.address())
-                .with("values", PlanJsonValues.known(resource.spec()))
-                .with("sensitive_values", PlanJsonValues.sensitiveMask(resource.spec()));
+    private static JsonWriter.Fields plannedResource(Address address, Value values) {
+        return addressFields(address)
+                .with("values", PlanJsonValues.known(values))
+                .with("sensitive_values", PlanJsonValues.sensitiveMask(values));
     }
 
     private static JsonWriter.Fields storedResource(ResourceState resourceState) {
-        Entries values = resourceState.outputs().overlaidWith(resourceState.spec());
+        boolean isObject = ProviderValues.isObject(resourceState.address());
+        Entries values = isObject
+                ? ProviderValues.attributes(resourceState)
+                : resourceState.outputs().overlaidWith(resourceState.spec());
         return addressFields(resourceState.address())
                 .with("values", PlanJsonValues.known(values))
                 .with("sensitive_values", PlanJsonValues.sensitiveMask(values))
-                .with("outputs", PlanJsonValues.known(resourceState.outputs()))
+                .with("outputs", PlanJsonValues.known(isObject ? values : resourceState.outputs()))
                 .with(
                         "depends_on",
                         resourceState.dependencies().stream()
+                                .filter(dependency -> !dependency.is(Kinds.PROVIDER))
                                 .map(Address::toString)
                                 .toList())
+                .withIf(ProviderValues.isTainted(resourceState), "tainted", true)
                 .withIf(resourceState.isPending(), "pending", true);
     }
 
@@ -170,11 +198,12 @@ public final class PlanJson {
     }
 
     private static JsonWriter.Fields addressFields(Address address) {
+        BlockName block = BlockName.of(address);
         return JsonWriter.object()
                 .with("address", address.toString())
-                .with("mode", "managed")
-                .with("type", address.kind())
-                .with("name", address.name())
+                .with("mode", block.mode())
+                .with("type", block.type())
+                .with("name", block.name())
                 .withIf(!address.module().isEmpty(), "module_address", address.module())
                 .withIf(address.key().isPresent(), "index", JsonFragments.key(address));
     }

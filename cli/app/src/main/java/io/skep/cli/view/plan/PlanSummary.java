@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The number of resources that a plan adds, changes, destroys, forgets and imports. A replaced resource counts as both
- * added and destroyed.
+ * added and destroyed, and a read of a data source as nothing.
  */
 public record PlanSummary(int add, int change, int destroy, int forget, int imports) {
 
@@ -29,7 +29,7 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
         for (Change plannedChange : changes) {
             switch (plannedChange) {
                 case Change.NoOp _ -> {}
-                case Change.Create _ -> add++;
+                case Change.Create create -> add += create.isRead() ? 0 : 1;
                 case Change.Update _ -> change++;
                 case Change.Replace _ -> {
                     add++;

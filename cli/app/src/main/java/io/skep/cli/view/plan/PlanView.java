@@ -10,6 +10,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +154,7 @@ public final class PlanView {
                         "- destroy",
                         "-/+ destroy and then create replacement",
                         "+/- create replacement and then destroy",
+                        "<= read (data source)",
                         ". remove from the state without destroying")
                 .forEach(line -> {
                     String symbol = line.substring(0, line.indexOf(' '));
@@ -236,6 +238,7 @@ public final class PlanView {
     private static List<Change> visibleChanges(Plan plan) {
         SortedMap<Address, Address> moves = plan.metadata().moves();
         return plan.changes().stream()
+                .filter(change -> !change.address().is(Kinds.PROVIDER))
                 .filter(change -> !(change instanceof Change.NoOp)
                         || plan.metadata().imports().containsKey(change.address())
                         || moves.containsKey(change.address()))

@@ -153,7 +153,8 @@ public final class JsonProgress implements ProgressDisplay {
             case Event.StepStarted(String _, Step step) -> printStarted(step);
             case Event.StepProgress(String _, Step step, String line) ->
                 printProgress(step, "running", TextSanitizer.lastLine(line));
-            case Event.StepCompleted(String _, Step step, Duration _) -> printProgress(step, "done", step.title());
+            case Event.StepCompleted(String _, Step step, Duration _) ->
+                printProgress(step, "done", StepMessages.title(step));
             case Event.StepFailed(String _, Step step, String error, Duration _) ->
                 printHook(
                         "error",
@@ -172,8 +173,8 @@ public final class JsonProgress implements ProgressDisplay {
     @Override
     public synchronized void tick() {
         running.takeOverdue(HEARTBEAT_INTERVAL, clock.instant())
-                .forEach(runningStep -> printProgress(
-                        runningStep.step(), "running", runningStep.step().title()));
+                .forEach(runningStep ->
+                        printProgress(runningStep.step(), "running", StepMessages.title(runningStep.step())));
     }
 
     @Override
@@ -185,7 +186,7 @@ public final class JsonProgress implements ProgressDisplay {
         if (startTimes.putIfAbsent(step.address(), clock.instant()) == null) {
             printHook("info", "apply_start", step.address(), "started", JsonWriter.object());
         }
-        printProgress(step, "started", step.title());
+        printProgress(step, "started", StepMessages.title(step));
     }
 
     private void printProgress(Step step, String state, String message) {

@@ -116,6 +116,6 @@ public final class LiveProgress implements ProgressDisplay {
         String elapsed = DurationFormat.elapsed(Duration.between(runningStep.startedAt(), now));
         String lastOutput = runningStep.lastOutput().isEmpty() ? "" : "  " + style.faint(runningStep.lastOutput());
         return style.bold(ControlCharacters.escapeName(runningStep.step().address()) + ":") + " "
-                + runningStep.step().title() + "  " + elapsed + lastOutput;
+                + StepMessages.title(runningStep.step()) + "  " + elapsed + lastOutput;
     }
 }

@@ -6,6 +6,7 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,12 +20,12 @@ final class StepMessages {
     }
 
     String started(Event.StepStarted event) {
-        return prefix(event.step()) + event.step().title() + " ...";
+        return prefix(event.step()) + title(event.step()) + " ...";
     }
 
     String stillRunning(RunningSteps.RunningStep runningStep, Duration elapsed) {
         String lastOutput = runningStep.lastOutput().isEmpty() ? "" : " " + runningStep.lastOutput();
-        return prefix(runningStep.step()) + runningStep.step().title() + " ... [" + DurationFormat.elapsed(elapsed)
+        return prefix(runningStep.step()) + title(runningStep.step()) + " ... [" + DurationFormat.elapsed(elapsed)
                 + " elapsed]" + lastOutput;
     }
 
@@ -41,13 +42,13 @@ final class StepMessages {
     }
 
     String completed(Event.StepCompleted event) {
-        return prefix(event.step()) + event.step().title() + ": " + style.green("done") + " after "
+        return prefix(event.step()) + title(event.step()) + ": " + style.green("done") + " after "
                 + DurationFormat.total(event.elapsed());
     }
 
     String failed(Event.StepFailed event) {
         String error = TextSanitizer.allLines(event.error()).indent(2).stripTrailing();
-        return prefix(event.step()) + event.step().title() + ": " + style.red("failed") + " after "
+        return prefix(event.step()) + title(event.step()) + ": " + style.red("failed") + " after "
                 + DurationFormat.total(event.elapsed()) + "\n" + error;
     }
 
@@ -56,6 +57,15 @@ final class StepMessages {
         return style.bold("Stopping.") + " Waiting for " + running + " to finish. "
                 + "No new steps will start, and steps that are only waiting are canceled. "
                 + "Press Ctrl-C again to abort the running steps.";
+    }
+
+    /** Returns a step's title for a line that starts with its address, which the title of a provider's step repeats. */
+    static String title(Step step) {
+        return Kinds.isFromProvider(step.address().kind())
+                ? step.title()
+                        .replace(" " + step.address(), "")
+                        .replace(" " + step.address().withoutDeposedSuffix(), "")
+                : step.title();
     }
 
     private String prefix(Step step) {

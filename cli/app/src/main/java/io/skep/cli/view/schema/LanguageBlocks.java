@@ -90,6 +90,17 @@ final class LanguageBlocks {
             required("id", TEXT, "The ID or name of the existing object."),
             FOR_EACH);
 
+    static final Schema TERRAFORM = Schema.of(
+            optional("required_providers", ANY, "The source and version of each provider, by name."),
+            optional("required_version", TEXT, "Ignored, because it is about Terraform."));
+
+    static final Schema PROVIDER =
+            Schema.of(optional("alias", TEXT, "The name of a further configuration of this provider."));
+
+    static final Schema RESOURCE = Schema.of(
+                    optional("provider", TEXT, "The provider configuration, such as aws.west."))
+            .withAttributes(META_ARGUMENTS);
+
     private static final Schema KEY = Schema.of(
             optional("passphrase", TEXT, "The passphrase, from a sensitive variable."),
             optional("passphrase_file", TEXT, "A file that holds the passphrase."),

@@ -57,6 +57,7 @@ public final class TopologyJsonSchema {
         body("lifecycle", LanguageBlocks.LIFECYCLE, false)
                 .withArray("/properties/ignore_changes/anyOf")
                 .add(object().put("const", "all"));
+        addProviderBlocks(root);
         for (BlockType block : blocks) {
             body(block.name(), block.schema().withAttributes(LanguageBlocks.META_ARGUMENTS), true)
                     .withObjectProperty("properties")
@@ -71,6 +72,26 @@ public final class TopologyJsonSchema {
                 .put("title", "skep topology");
         document.setAll(oneOrMore(reference("topology")));
         return document.set("definitions", definitions);
+    }
+
+    /** Only a provider knows the fields of its blocks, so any field is accepted. */
+    private void addProviderBlocks(ObjectNode root) {
+        builtIn(root, "terraform", LanguageBlocks.TERRAFORM, false, "The providers that the topology requires.");
+        body("provider", LanguageBlocks.PROVIDER, false).put("additionalProperties", true);
+        root.set(
+                "provider",
+                oneOrMore(ofType("object").set("additionalProperties", oneOrMore(reference("provider"))))
+                        .put("description", "Provider configurations, by the provider's name."));
+        body("resource", LanguageBlocks.RESOURCE, false)
+                .put("additionalProperties", true)
+                .withObjectProperty("properties")
+                .set("lifecycle", atMostOne(reference("lifecycle")));
+        for (String kind : List.of("resource", "data")) {
+            root.set(
+                    kind,
+                    oneOrMore(ofType("object").set("additionalProperties", byName(reference("resource"))))
+                            .put("description", "Blocks by type and name. For the types, run: skep explain " + kind));
+        }
     }
 
     private void builtIn(ObjectNode root, String name, Schema schema, boolean named, String description) {

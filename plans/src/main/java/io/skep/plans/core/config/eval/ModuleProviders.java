@@ -194,7 +194,7 @@ final class ModuleProviders {
             return Optional.of(
                     loader.apply(catalog.orElseThrow(() -> new UserError("This command cannot use providers."))));
         } catch (UserError e) {
-            evaluation.report(Diagnostic.error("Cannot use provider", String.valueOf(e.getMessage()), range)
+            evaluation.report(Diagnostic.error(ProviderCatalog.UNUSABLE, String.valueOf(e.getMessage()), range)
                     .with(NextStep.of(e)));
             return Optional.empty();
         }

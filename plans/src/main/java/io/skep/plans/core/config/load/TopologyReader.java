@@ -163,6 +163,15 @@ public final class TopologyReader {
         return !root.isEmpty() && !diagnostics.hasErrors();
     }
 
+    /** Like {@link #readModules(Path, ModuleSources)}, with the modules that {@code skep init} has fetched. */
+    public boolean readModules(Path directory) {
+        return readModules(
+                directory,
+                ModuleSources.pinned(
+                        new ReferencedFiles(directory, environment, Map.of(), files),
+                        new ModuleCache(directory)::isIntact));
+    }
+
     /**
      * Loads a topology from saved sources.
      *
