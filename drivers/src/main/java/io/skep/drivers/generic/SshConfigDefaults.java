@@ -5,6 +5,7 @@ import static io.skep.drivers.support.DriverSchemas.isSet;
 import io.skep.drivers.generic.sshconfig.LocalUser;
 import io.skep.drivers.generic.sshconfig.SshDestination;
 import io.skep.drivers.generic.sshconfig.SshHostConfig;
+import io.skep.drivers.support.SshSettings;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.KnownHostsFile;
 import io.skep.plans.remote.KnownHostsFile.Line;
@@ -43,7 +44,7 @@ public record SshConfigDefaults(Path file, LocalUser localUser) {
      * @throws UserError if the configuration is invalid or unsupported
      */
     public Entries applyTo(Entries settings) {
-        GenericSettings given = GenericSettings.of(settings);
+        SshSettings given = SshSettings.of(settings);
         Optional<String> alias = given.address();
         if (alias.isEmpty()) {
             return settings;

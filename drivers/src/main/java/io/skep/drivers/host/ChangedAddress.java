@@ -82,7 +82,8 @@ record ChangedAddress(MachineIdentity identity) {
         }
     }
 
-    private static boolean responds(ReadContext context, Address host) throws InterruptedException {
+    /** Returns whether the host answers at its endpoint in the state. */
+    static boolean responds(ReadContext context, Address host) throws InterruptedException {
         try {
             context.connectReadOnly(host);
             return true;

@@ -32,14 +32,17 @@ public record CreateHost(Address address, String driver, String name, Entries se
 
     @Override
     public String title() {
-        return (Drivers.named(driver).adopts() ? "Adopt" : "Create") + " host " + name + " (" + driver + ")";
+        return (Drivers.named(driver).adopts() || driver.equals(BackingVm.DRIVER) ? "Adopt" : "Create") + " host "
+                + name + " (" + driver + ")";
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         HostTag tag = new HostTag(context.ownership(), address, name);
         Driver hostDriver = Drivers.named(driver);
-        Site site = hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
+        Site site = driver.equals(BackingVm.DRIVER)
+                ? VmAccess.forApply(context, address, settings)
+                : hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
         Found host = ConcurrencyLimiter.create(hostDriver, site, tag);
         if (!hostDriver.adopts()) {
             context.expectBoot(address);

@@ -22,7 +22,8 @@ public record DestroyHost(Address address, String driver, String name, Entries s
 
     @Override
     public String title() {
-        return (Drivers.named(driver).adopts() ? "Release" : "Destroy") + " host " + name + " (" + driver + ")";
+        return (Drivers.named(driver).adopts() || driver.equals(BackingVm.DRIVER) ? "Release" : "Destroy") + " host "
+                + name + " (" + driver + ")";
     }
 
     @Override

@@ -87,6 +87,13 @@ public record HostSpec(String driver, String name, Entries settings) {
         return stored.settings().overlaidWith(access);
     }
 
+    /** Returns whether the host's first SSH host key came in user data that its containers may be able to read. */
+    boolean exposesHostKey() {
+        return Drivers.named(driver).exposesHostKey()
+                || (driver.equals(BackingVm.DRIVER)
+                        && BackingVm.of(settings, Optional.empty()).cloudInit().isPresent());
+    }
+
     /**
      * Returns the spec in the form that the planner compares. Unset settings are omitted, because skep does not manage
      * them.

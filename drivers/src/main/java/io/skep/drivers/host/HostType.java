@@ -36,7 +36,6 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
@@ -50,7 +49,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -69,7 +67,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
      * {@link Site#path}. Other drivers get their paths as written.
      */
     private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS =
-            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack");
+            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack", BackingVm.DRIVER);
 
     /**
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
@@ -131,8 +129,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         // A host without an engine runs no containers, and skep may have no route to it.
-        boolean replacesHostKey = Block.of(block.body()).engine().isPresent()
-                && Drivers.named(spec.driver()).exposesHostKey();
+        boolean replacesHostKey = Block.of(block.body()).engine().isPresent() && spec.exposesHostKey();
         Entries values = spec.toEntries(true);
         return new Resource(
                 block.address(),
@@ -174,7 +171,9 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
      */
     private static SortedSet<Address> hostDependencies(EvaluatedBlock block) {
         TreeSet<Address> hosts = new TreeSet<>(block.dependencies());
-        hosts.removeIf(dependency -> !dependency.kind().equals(KIND) && !Kinds.isFromProvider(dependency.kind()));
+        hosts.removeIf(dependency -> !dependency.kind().equals(KIND)
+                && !dependency.is(Kinds.CLOUD_INIT)
+                && !Kinds.isFromProvider(dependency.kind()));
         return hosts;
     }
 
@@ -198,32 +197,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public Entries forCopy(Entries spec, CopyContext copy) {
-        boolean simulated = copy.simulated();
-        String driver = simulated ? "simulated" : "lab";
-        SortedMap<String, Value> settings = new TreeMap<>();
-        if (HostOutputs.of(spec).driver().equals(Optional.of(driver))) {
-            settings.putAll(Values.entriesOf(spec, "settings").entries());
-            if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
-                copy.note("Hosts have other addresses, and publish no ports on this machine.");
-            }
-        } else {
-            // Docker publishes no engine older than 28 for Debian 13.
-            boolean older = copy.realSpecs(copy.address().engine())
-                    .anyMatch(engine -> engine.get("source").equals(Values.text("docker")));
-            if (!simulated) {
-                settings.put("system", Values.text(older ? "debian:bookworm" : "debian:trixie"));
-            }
-            copy.note((simulated
-                            ? "Hosts are simulated"
-                            : "Hosts are Debian " + (older ? 12 : 13) + " containers on this machine")
-                    + ", without the real operating system, size, network or cloud resources.");
-        }
-        return Entries.NONE
-                .with("driver", Values.text(driver))
-                .with("name", spec.get("name"))
-                .with("settings", new Entries(settings))
-                .with("access", Entries.NONE)
-                .with("ready", Values.bool(true));
+        return HostCopy.of(spec, copy);
     }
 
     @Override
@@ -242,7 +216,11 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
         try {
             Driver driver = Drivers.named(spec.driver());
-            Site site = Site.of(context, HostSpec.settingsForRefresh(target));
+            Site site = Site.of(
+                    context,
+                    spec.driver().equals(BackingVm.DRIVER)
+                            ? VmAccess.forRefresh(context, target)
+                            : HostSpec.settingsForRefresh(target));
             Optional<Found> host = driver.find(site, tag);
             Optional<String> missingJumpHost =
                     host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
@@ -276,7 +254,25 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
-        return ChangedAddress.revise(differences, observed);
+        return BackingVm.revise(ChangedAddress.revise(differences, observed), observed);
+    }
+
+    @Override
+    public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
+        return BackingVm.of(desired).flatMap(vm -> vm.restart(dependencyChange)).stream()
+                .toList();
+    }
+
+    @Override
+    public Entries plannedOutputs(Change change, Observed observed, String lineage) {
+        return BackingVm.plannedOutputs(change);
+    }
+
+    @Override
+    public Coupling coupling(Resource resource, Address dependency) {
+        return Coupling.replacedIf(BackingVm.of(resource.spec())
+                .filter(vm -> vm.resource().equals(dependency))
+                .isPresent());
     }
 
     @Override
@@ -355,13 +351,13 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                         && new LocalPaths(site.directory())
                                 .missingGeneratedKey(storedOutputs)
                                 .isPresent());
-        Entries values = observed.toEntries(ready && inState);
+        Entries values = BackingVm.observe(observed.toEntries(ready && inState), site);
         if (host.endpoint().isEmpty()) {
             values = values.with(Observed.STOPPED, Values.bool(true));
         }
         Driver driver = Drivers.named(spec.driver());
         Entries outputs = HostKeyStage.keepTrust(outputsOf(site, spec.name(), host), storedOutputs);
-        if (driver.exposesHostKey()) {
+        if (spec.exposesHostKey()) {
             outputs = new LocalHostKeys(site.directory(), site.dataDirectory())
                     .trust(spec.name(), outputs, target.stored().isPresent());
         }
@@ -404,7 +400,12 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return List.of(destroyStep(delete.address(), delete.before()));
+        // A VM that stays keeps its replaced host key, and so must the local record of that key.
+        boolean vmStays = context.change(delete.address()) instanceof Change.Delete
+                && BackingVm.of(delete.before())
+                        .filter(vm -> !vm.isDestroyed(context))
+                        .isPresent();
+        return vmStays ? List.of() : List.of(destroyStep(delete.address(), delete.before()));
     }
 
     @Override

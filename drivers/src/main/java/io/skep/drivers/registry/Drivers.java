@@ -7,6 +7,7 @@ import io.skep.drivers.hetzner.HetznerDriver;
 import io.skep.drivers.lab.LabDriver;
 import io.skep.drivers.machine.MachineDriver;
 import io.skep.drivers.openstack.OpenStackDriver;
+import io.skep.drivers.provider.ProviderDriver;
 import io.skep.drivers.qemu.QemuDriver;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.drivers.virtualbox.VirtualBoxDriver;
@@ -33,6 +34,7 @@ public final class Drivers {
             new LabDriver(),
             new MachineDriver(),
             new OpenStackDriver(),
+            new ProviderDriver(),
             new QemuDriver(),
             new SimulatedDriver(),
             new VirtualBoxDriver());

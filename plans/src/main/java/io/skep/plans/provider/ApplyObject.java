@@ -85,7 +85,8 @@ record ApplyObject(
                     .ifPresent(path -> errors.add(session.writer() + " applied another value for " + path
                             + " than it planned, which is a bug in the provider"));
         }
-        Entries outputs = session.object(result, creates && !errors.isEmpty()).toOutputs(view, earlier);
+        Entries outputs = session.object(result, creates && !errors.isEmpty())
+                .toOutputs(view, creates ? ProviderObject.createdBy(context.stepId(), earlier) : earlier);
         if (!errors.isEmpty()) {
             throw new PartialResultException(String.join("; ", errors), outputs);
         }

@@ -29,7 +29,8 @@ public record TopologyKeyUsage(Path dataDirectory) implements KeyUsage {
         // A host whose creation is unfinished may already have the key installed, although its outputs do not name the
         // key yet.
         return state.resources().values().stream()
-                .filter(resource -> resource.address().is(Kinds.HOST))
+                .filter(resource ->
+                        resource.address().is(Kinds.HOST) || resource.address().is(Kinds.CLOUD_INIT))
                 .anyMatch(host -> host.isPending()
                         || TopologyFacts.Host.of(host.outputs()).key().endsWith(key));
     }

@@ -6,6 +6,8 @@ import io.skep.cli.simulation.RoutingConnections;
 import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.host.HostType;
+import io.skep.drivers.provider.CloudInitType;
+import io.skep.drivers.provider.DeclaredVms;
 import io.skep.drivers.rules.DataPathPortWarning;
 import io.skep.drivers.rules.DeclaredJumpHosts;
 import io.skep.drivers.rules.DistinctHosts;
@@ -97,6 +99,7 @@ public record Components(
         types.add(new ExpiryType());
         types.add(new HookType());
         types.addAll(ProviderType.all());
+        types.add(new CloudInitType());
         types.add(new HostType(NodeIdentity::isStoredNode));
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node)), InstallBuildx::before));
@@ -107,7 +110,9 @@ public record Components(
         blocks.addAll(SwarmTypes.blocks());
         blocks.add(new HookBlock());
         List<OrderRule> rules = new ArrayList<>();
+        rules.add(new VmsAroundDrains());
         rules.add(new DistinctHosts());
+        rules.add(new DeclaredVms());
         rules.add(new DeclaredJumpHosts());
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());

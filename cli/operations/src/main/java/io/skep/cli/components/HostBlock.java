@@ -1,5 +1,6 @@
 package io.skep.cli.components;
 
+import io.skep.drivers.host.BackingVm;
 import io.skep.drivers.host.CloudIds;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.registry.Drivers;
@@ -118,7 +119,8 @@ final class HostBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(EvaluatedBlock hostBlock) {
+    public List<Resource> resources(EvaluatedBlock declared) {
+        EvaluatedBlock hostBlock = BackingVm.withoutOtherVms(declared);
         List<Resource> resources = new ArrayList<>();
         resources.add(simulated ? HostType.simulatedResource(hostBlock) : HostType.resource(hostBlock));
         for (NestedBlockType nested : NESTED) {

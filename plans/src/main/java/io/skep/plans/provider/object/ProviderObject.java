@@ -25,6 +25,7 @@ import java.util.Optional;
 public record ProviderObject(
         Address provider, String writer, long schemaVersion, Value value, String privateData, boolean tainted) {
     private static final long FORMAT = 1;
+    private static final String CREATION = "creation";
 
     /** Returns the object in a resource's outputs. There is none until a create has returned. */
     public static Optional<ProviderObject> in(Entries outputs) {
@@ -51,13 +52,14 @@ public record ProviderObject(
      */
     public Entries toOutputs(ObjectView view, Entries earlier) {
         Entries stored = Entries.of(Map.of(
-                "format", Values.number(FORMAT),
-                "provider", Values.text(provider.toString()),
-                "writer", Values.text(writer),
-                "schema_version", Values.number(schemaVersion),
-                "attributes", value,
-                "private", Values.text(privateData),
-                "tainted", Values.bool(tainted)));
+                        "format", Values.number(FORMAT),
+                        "provider", Values.text(provider.toString()),
+                        "writer", Values.text(writer),
+                        "schema_version", Values.number(schemaVersion),
+                        "attributes", value,
+                        "private", Values.text(privateData),
+                        "tainted", Values.bool(tainted)))
+                .with(CREATION, creationOf(earlier).<Value>map(Values::text).orElse(Value.NOTHING));
         String digest = Sha256.hex(ValuePrinter.print(ConfigValues.configurable(view.schema(), value))
                 + ValuePrinter.print(ValueSchema.part(value, "id")));
         return removing(earlier)
@@ -76,5 +78,20 @@ public record ProviderObject(
     /** Returns the attributes among a resource's outputs. */
     public static Entries attributes(Entries outputs) {
         return Entries.NONE.updatedWith(outputs.with(Deciding.OBJECT, Value.NOTHING));
+    }
+
+    /**
+     * Returns what tells an object from its predecessors, whose ID a provider may use again. It lasts as long as the object. An
+     * imported object has none.
+     */
+    public static Optional<String> creationOf(Entries outputs) {
+        return StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored
+                ? Values.textOf(stored, CREATION)
+                : Optional.empty();
+    }
+
+    /** Returns the earlier outputs to pass to {@link #toOutputs} for an object that this step creates. */
+    public static Entries createdBy(String stepId, Entries earlier) {
+        return earlier.with(Deciding.OBJECT, StoredSecret.of(Entries.NONE.with(CREATION, Values.text(stepId))));
     }
 }

@@ -1,11 +1,10 @@
-package io.skep.drivers.generic;
+package io.skep.drivers.support;
 
 import static io.skep.drivers.support.DriverSchemas.BOOL;
 import static io.skep.drivers.support.DriverSchemas.TEXT;
 import static io.skep.drivers.support.DriverSchemas.WHOLE;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
-import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
@@ -19,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings of the generic driver, or of one of its {@code jump} blocks: how to connect to a machine over SSH. */
-record GenericSettings(
+/** The settings of a driver for machines that it does not create, or of one of its {@code jump} blocks: how to connect to a machine over SSH. */
+public record SshSettings(
         Optional<String> address,
         Optional<String> host,
         Optional<Long> port,
@@ -36,30 +35,21 @@ record GenericSettings(
         boolean legacyAlgorithms,
         Optional<String> sshConfig,
         List<Entries> jump) {
-    /** Maps Docker Machine's flags to the equivalent settings. */
-    private static final String MACHINE_FLAG_ALIASES = """
-            ip-address  address
-            ssh-port    port
-            ssh-user    user
-            ssh-key     key
-            """;
-
     // Without a schema, because a host and a jump block each lack some of the fields.
-    private static final SpecReader<GenericSettings> READER = SpecReader.of(GenericSettings.class);
+    private static final SpecReader<SshSettings> READER = SpecReader.of(SshSettings.class);
 
-    static GenericSettings of(Entries settings) {
+    public static SshSettings of(Entries settings) {
         return READER.read(settings);
     }
 
-    int portOrDefault() {
+    public int portOrDefault() {
         return port.orElse(22L).intValue();
     }
 
-    /** Returns the schema of a host's driver block. */
-    static Schema schema() {
-        List<Attribute> attributes = new ArrayList<>(List.of(
-                required("address", TEXT, "Name or IP address, or an alias in ssh_config.")
-                        .replacing(),
+    /** Returns the schema of a host's driver block: the driver's own attributes, and the login settings between them. */
+    public static Schema schema(List<Attribute> first, List<Attribute> last) {
+        List<Attribute> attributes = new ArrayList<>(first);
+        attributes.addAll(List.of(
                 optional("port", WHOLE, "The SSH port. Default: 22."),
                 optional("user", TEXT, "The SSH user: root, or a user who may run sudo. Default: root.")));
         attributes.addAll(keyAttributes());
@@ -68,14 +58,9 @@ record GenericSettings(
                 optional(
                         "legacy_algorithms",
                         BOOL,
-                        "Whether SHA-1 and CBC are allowed, for very old machines. Default: false."),
-                optional(
-                        "ssh_config",
-                        TEXT,
-                        "An OpenSSH configuration, such as ~/.ssh/config, for the settings that are not given here.")));
-        return new Schema(attributes, List.of())
-                .withBlock("jump", false, true, jumpSchema())
-                .withAliases("generic-", MACHINE_FLAG_ALIASES);
+                        "Whether SHA-1 and CBC are allowed, for very old machines. Default: false.")));
+        attributes.addAll(last);
+        return new Schema(attributes, List.of()).withBlock("jump", false, true, jumpSchema());
     }
 
     private static Schema jumpSchema() {

@@ -1,0 +1,328 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verifies that every change to a provider's VM that is a host passes through the disruption rules, or is refused. */
+class ProviderVmsTest {
+
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            terraform {
+              required_providers {
+                fake = { source = "example/fake" }
+              }
+            }
+            resource "fake_image" "base" {
+              name = "one"
+              note = "first"
+              lifecycle { create_before_destroy = true }
+            }
+            resource "fake_vm" "all" {
+              for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"])
+              name     = each.key
+              image    = fake_image.base.id
+              memory   = 1
+              note     = "a"
+            }
+            host "all" {
+              for_each = fake_vm.all
+              driver "provider" {
+                resource        = each.value
+                address         = each.value.ip
+                host_key        = each.value.host_key
+                live_attributes = ["note", "ip"]
+              }
+              engine {}
+              swarm { role = each.key == "delta" || each.key == "echo" ? "worker" : "manager" }
+            }
+            service "web" {
+              image    = "web:1"
+              replicas = 4
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private final List<String> changes = new ArrayList<>();
+    private SimulatedWorld world;
+    private String failing = "";
+
+    @BeforeEach
+    void createSwarm() throws IOException {
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        apply();
+        changes.clear();
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    @Test
+    void a_new_image_replaces_each_vm_while_only_its_node_is_away() throws IOException {
+        edit("\"one\"", "\"two\"");
+
+        assertThat(succeed("plan")).contains("5 machines and their disks");
+        apply();
+
+        assertThat(changes)
+                .hasSize(10)
+                .startsWith(
+                        "destroy delta without [delta]", "create delta without [delta]", "destroy echo without [echo]")
+                .allMatch(change -> change.matches("\\w+ (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void an_update_follows_the_drain_and_a_live_one_needs_none() throws IOException {
+        edit("note     = \"a\"", "note     = \"b\"");
+        apply();
+        assertThat(changes).hasSize(5).allMatch(change -> change.matches("update \\w+ without \\[]"));
+        changes.clear();
+
+        edit("memory   = 1", "memory   = 2");
+        assertThat(succeed("plan", "-full")).contains("which may restart for memory");
+        apply();
+
+        assertThat(changes)
+                .containsExactly(
+                        "update delta without [delta]",
+                        "update echo without [echo]",
+                        "update bravo without [bravo]",
+                        "update charlie without [charlie]",
+                        "update alpha without [alpha]");
+    }
+
+    @Test
+    void a_resource_of_each_vm_is_replaced_in_that_vms_turn() throws IOException {
+        edit("note     = \"a\"", "note     = fake_image.disk[each.key].id");
+        edit(
+                "image    = fake_image.base.id",
+                "image    = each.key == \"echo\" ? fake_image.disk[each.key].id : \"one\"");
+        edit("\"note\", ", "");
+        edit("service \"web\"", """
+                resource "fake_image" "disk" {
+                  for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"])
+                  name     = "old-${each.key}"
+                }
+                service "web\"""");
+        apply();
+        changes.clear();
+        edit("old-", "new-");
+
+        apply();
+
+        assertThat(changes).hasSize(6).allMatch(change -> change.matches("\\w+ (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void a_failure_stops_the_batches_and_the_next_apply_resumes_them() throws IOException {
+        edit("\"one\"", "\"two\"");
+        for (String change : List.of("destroy delta", "create echo", "create bravo")) {
+            failing = change;
+            assertThat(run("apply", "-auto-approve", "-parallelism=1").exit())
+                    .as(change)
+                    .isNotZero();
+        }
+        failing = "";
+        apply();
+
+        assertThat(changes).hasSize(10).allMatch(change -> change.matches("\\w+ (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void a_removed_vm_is_drained_and_a_lost_one_comes_back_with_its_host() throws IOException {
+        edit(", \"echo\"]", "]");
+        apply();
+        assertThat(changes).containsExactly("destroy echo without [echo]");
+
+        world.vanish("delta");
+        apply();
+        assertThat(away()).containsExactly("echo");
+
+        succeed("destroy", "-auto-approve");
+        assertThat(world.names()).isEmpty();
+    }
+
+    @Test
+    void a_host_follows_its_vm_to_another_address_and_another_name() throws IOException {
+        world.move("delta");
+        apply();
+        edit("\"fake_vm\" \"all\"", "\"fake_vm\" \"renamed\"");
+        edit("for_each = fake_vm.all", "for_each = fake_vm.renamed");
+        edit("service \"web\"", "moved {\nfrom = fake_vm.all\nto = fake_vm.renamed\n}\nservice \"web\"");
+
+        assertThat(succeed("plan")).doesNotContain("host.all");
+        apply();
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void a_partial_plan_drains_or_is_refused() throws IOException {
+        succeed("apply", "-auto-approve", "-replace=fake_vm.all[\"echo\"]", "-target=fake_vm.all[\"echo\"]");
+        assertThat(changes).containsExactly("destroy echo without [echo]", "create echo without [echo]");
+        changes.clear();
+
+        edit("memory   = 1", "memory   = 2");
+        for (String flag : List.of(
+                "-target=fake_vm.all", "-target=host.all[\"echo\"]", "-exclude=node.all[\"echo\"]", "-refresh=false")) {
+            assertThat(refusal(flag)).as(flag).contains("Node would not be drained", "node.all[\"echo\"]");
+        }
+        succeed("apply", "-auto-approve", "-target=node.all", "-parallelism=1");
+        assertThat(changes).hasSize(5).allMatch(change -> change.matches("\\w+ (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void refuses_what_would_part_a_host_from_its_vm_or_take_all_vms_at_once() throws IOException {
+        assertThat(refusal("-replace=host.all[\"echo\"]"))
+                .contains("Cannot replace a host without its VM", "-replace=fake_vm.all[\"echo\"]");
+
+        edit("\"first\"", "\"second\"");
+        assertThat(succeed("plan")).contains("A dependency of running VMs changes", "fake_image.base");
+
+        edit("\"one\"", "\"two\"");
+        edit("lifecycle { create_before_destroy = true }", "");
+        assertThat(refusal())
+                .contains("Several hosts would be down at once", "fake_image.base", "create_before_destroy")
+                .doesNotContain("Cycle", "bug");
+
+        edit("service \"web\"", """
+                resource "fake_image" "snapshot" {
+                  name = fake_vm.all["echo"].id
+                  lifecycle { create_before_destroy = true }
+                }
+                service "web\"""");
+        assertThat(refusal()).contains("Cannot create a host's VM before destroy", "fake_vm.all[\"echo\"]");
+    }
+
+    @Test
+    void refuses_a_driver_block_that_cannot_work() throws IOException {
+        Map<String, List<String>> mistakes = Map.of(
+                "resource must refer to one instance", List.of("= each.value\n", "= each.value.id\n"),
+                "has no such attribute", List.of("\"note\", ", "\"notes\", "),
+                "nonsensitive(...)", List.of("= each.value.ip", "= sensitive(each.value.ip)"),
+                "both name fake_vm.all[\"echo\"]", List.of("= each.value\n", "= fake_vm.all[\"echo\"]\n"));
+        for (Map.Entry<String, List<String>> mistake : mistakes.entrySet()) {
+            Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+            edit(mistake.getValue().getFirst(), mistake.getValue().getLast());
+
+            assertThat(refusal()).contains(mistake.getKey());
+        }
+    }
+
+    @Test
+    void user_data_is_hidden_and_hides_the_vm_only_if_a_part_is_secret() throws IOException {
+        edit("service \"web\"", """
+                cloud_init "spare" { parts = ["#!/bin/sh\\necho hello"] }
+                resource "fake_vm" "spare" {
+                  name      = "spare"
+                  user_data = base64encode(cloud_init.spare.user_data)
+                }
+                output "ip" { value = fake_vm.spare.ip }
+                output "hello" { value = nonsensitive(strcontains(cloud_init.spare.user_data, "echo hello")) }
+                service "web\"""");
+        String shown = apply() + succeed("state", "show", "cloud_init.spare") + succeed("show", "-json");
+        assertThat(shown).contains("ssh-ed25519").doesNotContain("PRIVATE KEY");
+        assertThat(succeed("output")).contains("hello = true", "ip = \"10.");
+        assertThat(directory.resolve(".skep/keys/provider_ed25519")).exists();
+
+        Files.writeString(directory.resolve("part.sh"), "#!/bin/sh\necho hunter2\n");
+        edit("\"#!/bin/sh\\necho hello\"", "sensitive(file(\"part.sh\"))");
+        edit("output \"ip\" { value = fake_vm.spare.ip }", "");
+        assertThat(apply() + succeed("state", "show", "fake_vm.spare"))
+                .doesNotContain("hunter2")
+                .containsPattern("ip += \\(sensitive value\\)");
+    }
+
+    /** Applies the topology, and checks that nothing is left to do. */
+    private String apply() {
+        String output = succeed("apply", "-auto-approve", "-parallelism=1");
+        assertThat(succeed("plan")).contains("No changes.");
+        return output;
+    }
+
+    private String succeed(String... args) {
+        RunResult result = run(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+
+    private String refusal(String... flags) {
+        RunResult result = run(Stream.concat(Stream.of("apply", "-auto-approve"), Stream.of(flags))
+                .toArray(String[]::new));
+        assertThat(result.exit()).as(result.out()).isNotZero();
+        assertThat(changes).isEmpty();
+        return result.err().replaceAll("\\s+", " ");
+    }
+
+    private RunResult run(String... args) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Components components = Components.withFleet(world).with(new VmProvider(world, this::record));
+        CommandContext context = new CommandContext(
+                new ByteArrayInputStream(new byte[0]),
+                new PrintWriter(out),
+                new PrintWriter(err),
+                Map.of(),
+                _ -> Terminal.NONE,
+                clock,
+                () -> components);
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
+        return new RunResult(exit, out.toString(), err.toString());
+    }
+
+    private synchronized void record(String change) {
+        if (change.equals(failing)) {
+            throw new UserError("The hypervisor is busy.");
+        }
+        changes.add(change + " without " + away());
+    }
+
+    /** Returns the machines of the first topology that are not active nodes. */
+    private Set<String> away() {
+        Set<String> away = new TreeSet<>(Set.of("alpha", "bravo", "charlie", "delta", "echo"));
+        world.swarms().stream()
+                .flatMap(swarm -> swarm.objects("nodes").stream())
+                .filter(node ->
+                        node.path("Spec").path("Availability").asString("").equals("active"))
+                .forEach(node ->
+                        away.remove(node.path("Description").path("Hostname").asString("")));
+        return away;
+    }
+
+    private void edit(String before, String after) throws IOException {
+        String text = Files.readString(directory.resolve("main.hcl"));
+        assertThat(text).contains(before);
+        Files.writeString(directory.resolve("main.hcl"), text.replace(before, after));
+    }
+}

@@ -1,0 +1,188 @@
+package io.skep.cli.simulated;
+
+import io.skep.drivers.HostTag;
+import io.skep.drivers.simulated.SimulatedDriver;
+import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.provider.protocol.ProviderClient;
+import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.provider.protocol.ValueSchema.Shape;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose {@code fake_image} is nothing. A new image
+ * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID.
+ *
+ * @param beforeChange is told of each change to a VM, such as {@code update alpha}, before it is made
+ */
+record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
+        implements Providers, ProviderSchema, ProviderClient {
+
+    private static final ValueSchema SET = ValueSchema.of(Shape.STRING).with(Trait.OPTIONAL);
+    private static final ValueSchema COMPUTED = ValueSchema.of(Shape.STRING).with(Trait.COMPUTED);
+    private static final Map<String, ValueSchema> TYPES = Map.of(
+            "fake_image", ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED)),
+            "fake_vm",
+                    ValueSchema.object(Map.of(
+                            "name",
+                            SET,
+                            "image",
+                            SET,
+                            "memory",
+                            SET,
+                            "note",
+                            SET,
+                            "user_data",
+                            SET,
+                            "id",
+                            COMPUTED,
+                            "ip",
+                            COMPUTED,
+                            "host_key",
+                            COMPUTED)));
+
+    @Override
+    public ProviderSchema schema(String source, String constraint) {
+        return this;
+    }
+
+    @Override
+    public ProviderClient connect(String source, Value config) {
+        return this;
+    }
+
+    @Override
+    public boolean canStoreSecrets() {
+        return true;
+    }
+
+    @Override
+    public String version() {
+        return "1.0.0";
+    }
+
+    @Override
+    public ValueSchema configuration() {
+        return ValueSchema.object(Map.of());
+    }
+
+    @Override
+    public SortedSet<String> typeNames(boolean data) {
+        return new TreeSet<>(data ? Set.of() : TYPES.keySet());
+    }
+
+    @Override
+    public Optional<TypeSchema> type(String name, boolean data) {
+        return Optional.ofNullable(TYPES.get(name))
+                .filter(_ -> !data)
+                .map(block -> new TypeSchema(name, 0, block.with(Trait.NESTED)));
+    }
+
+    @Override
+    public Reply configure(Value config) {
+        return Reply.of(config);
+    }
+
+    @Override
+    public Reply validate(TypeSchema type, boolean data, Value config) {
+        return Reply.of(config);
+    }
+
+    @Override
+    public Reply upgrade(TypeSchema type, long schemaVersion, Value stored) {
+        return Reply.of(stored);
+    }
+
+    @Override
+    public Reply read(TypeSchema type, Value object, String privateData) {
+        return Reply.of(
+                isVm(type)
+                        ? machine(nameOf(object))
+                                .<Value>map(found -> describe((Entries) object, found))
+                                .orElse(Value.NOTHING)
+                        : object);
+    }
+
+    @Override
+    public Reply readData(TypeSchema type, Value config) {
+        throw new UnsupportedOperationException("this provider has no data sources");
+    }
+
+    @Override
+    public Reply importObject(TypeSchema type, String id) {
+        throw new UnsupportedOperationException("this provider imports nothing");
+    }
+
+    @Override
+    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+        if (!(proposed instanceof Entries planned) || proposed.equals(prior)) {
+            return Reply.of(proposed);
+        }
+        List<String> unknown = prior instanceof Entries ? List.of("ip") : List.of("id", "ip", "host_key");
+        for (String name : unknown) {
+            planned = type.block().attributes().containsKey(name) ? planned.with(name, OpaqueValues.UNKNOWN) : planned;
+        }
+        return new Reply(planned, "", List.of(List.of(isVm(type) ? "image" : "name")), false, List.of(), List.of());
+    }
+
+    @Override
+    public Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
+            throws RemoteException, InterruptedException {
+        if (!(planned.value() instanceof Entries object)) {
+            if (isVm(type)) {
+                beforeChange.accept("destroy " + nameOf(prior));
+                world.machines().remove(machine(nameOf(prior)).orElseThrow().tag());
+            }
+            return Reply.of(Value.NOTHING);
+        }
+        String name = nameOf(object);
+        Entries applied = object.with("id", Values.text(name));
+        if (!isVm(type)) {
+            return Reply.of(applied);
+        }
+        beforeChange.accept((prior instanceof Entries ? "update " : "create ") + name);
+        HostTag tag = new HostTag(new Ownership("elsewhere", "none"), Address.of("host", name), name);
+        return Reply.of(describe(applied, world.machines().create(tag, "debian-12", "", Duration.ZERO, "")));
+    }
+
+    @Override
+    public boolean isResponsive() {
+        return true;
+    }
+
+    private Optional<SimulatedMachine> machine(String name) {
+        return world.machines().all().stream()
+                .filter(machine -> machine.tag().name().equals(name))
+                .findFirst();
+    }
+
+    private static Entries describe(Entries vm, SimulatedMachine machine) {
+        return vm.with("ip", Values.text(machine.address()))
+                .with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + machine.number()));
+    }
+
+    private static boolean isVm(TypeSchema type) {
+        return type.name().equals("fake_vm");
+    }
+
+    private static String nameOf(Value object) {
+        return Values.textOf((Entries) object, "name").orElseThrow();
+    }
+}

@@ -1,0 +1,164 @@
+package io.skep.drivers.host;
+
+import io.skep.drivers.Site;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The provider's resource that is a host's machine, as the host's {@code driver "provider"} block names it. The host is replaced
+ * with that resource, and restarted by its updates.
+ *
+ * @param liveAttributes the attributes whose update leaves the machine running
+ */
+public record BackingVm(Address resource, List<String> liveAttributes, Optional<Address> cloudInit) {
+
+    public static final String DRIVER = "provider";
+
+    /** The setting that names the resource. */
+    public static final String RESOURCE = "resource";
+
+    /** The setting, and the observed value, with the address under which the state has the resource after any moves. */
+    static final String FOUND_AT = "found_at";
+
+    private static final String RESOURCE_PATH = "settings[\"" + RESOURCE + "\"]";
+
+    private record Settings(String resource, List<String> liveAttributes, Optional<String> cloudInit) {
+        private static final SpecReader<Settings> READER = SpecReader.of(Settings.class);
+    }
+
+    private record HostValues(String driver, Optional<String> foundAt) {
+        private static final SpecReader<HostValues> READER = SpecReader.of(HostValues.class);
+    }
+
+    /** Returns the VM in a host's spec or observed values. A host of another driver has none. */
+    public static Optional<BackingVm> of(Entries host) {
+        HostValues values = HostValues.READER.read(host);
+        return values.driver().equals(DRIVER)
+                ? Optional.of(of(HostSpec.Stored.of(host).merged(), values.foundAt()))
+                : Optional.empty();
+    }
+
+    static BackingVm of(Entries settings, Optional<String> foundAt) {
+        Settings read = Settings.READER.read(settings);
+        return new BackingVm(
+                Address.parse(foundAt.orElse(read.resource())),
+                read.liveAttributes(),
+                read.cloudInit().map(name -> Address.parseReference(Kinds.CLOUD_INIT, name)));
+    }
+
+    /** Returns the resource that a reference evaluates to: an object of that one resource's unknown attributes. */
+    public static Optional<Address> referencedBy(Value reference) {
+        List<String> resources = OpaqueValues.origins(List.of(reference)).stream()
+                .map(Value.Origin::resource)
+                .distinct()
+                .toList();
+        return reference instanceof Entries && resources.size() == 1
+                ? Optional.of(Address.parse(resources.getFirst())).filter(vm -> Kinds.isProviderResource(vm.kind()))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns a host block that depends on no other instance of its VM's block than those that it reads. A reference through
+     * {@code each.value} or a local depends on all instances, which would make every VM wait for every drain.
+     */
+    public static EvaluatedBlock withoutOtherVms(EvaluatedBlock block) {
+        Optional<Address> vm =
+                referencedBy(OpaqueValues.entry(OpaqueValues.entry(block.body().get("driver"), DRIVER), RESOURCE));
+        if (vm.isEmpty()) {
+            return block;
+        }
+        List<String> read = OpaqueValues.origins(List.of(block.body())).stream()
+                .map(Value.Origin::resource)
+                .toList();
+        TreeSet<Address> dependencies = new TreeSet<>(block.dependencies());
+        dependencies.removeIf(other -> other.block().equals(vm.get().block()) && !read.contains(other.toString()));
+        return new EvaluatedBlock(
+                block.address(),
+                block.body(),
+                block.sourceRanges(),
+                dependencies,
+                block.range(),
+                block.diagnostics(),
+                block.files());
+    }
+
+    /** Returns whether the plan destroys or replaces the VM. */
+    public boolean isDestroyed(PlanContext context) {
+        return context.change(resource) instanceof Change.Delete || context.change(resource) instanceof Change.Replace;
+    }
+
+    /**
+     * Returns the difference by which a change restarts the host. The protocol does not say whether an update reboots a machine,
+     * so every update counts unless it changes only live attributes.
+     */
+    public Optional<Difference> restart(Change change) {
+        if (!(change instanceof Change.Update update) || !update.address().equals(resource)) {
+            return Optional.empty();
+        }
+        List<String> paths = update.differences().stream()
+                .map(Difference::path)
+                .filter(path -> liveAttributes.stream().noneMatch(live -> IgnoreChanges.isWithin(path, live)))
+                .toList();
+        return paths.isEmpty() && !update.differences().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Difference(
+                        RESOURCE_PATH,
+                        new Text(resource.toString()),
+                        new Text(resource + ", which may restart"
+                                + (paths.isEmpty() ? "" : " for " + Wording.list(paths, 5))),
+                        false));
+    }
+
+    /** Returns a host's observed values with the address at which the refresh found its VM, if it has one. */
+    static Entries observe(Entries values, Site site) {
+        return values.with(FOUND_AT, site.settings().get(FOUND_AT));
+    }
+
+    /** Drops the differences that a {@code moved} block causes. A machine's user data matters only at its first boot. */
+    static List<Difference> revise(List<Difference> differences, Entries observed) {
+        Optional<Value> foundAt = HostValues.READER.read(observed).foundAt().map(Text::new);
+        return foundAt.isEmpty()
+                ? differences
+                : differences.stream()
+                        .filter(difference -> !(difference.path().equals(RESOURCE_PATH)
+                                && difference.after().equals(foundAt.get())))
+                        .filter(difference -> !(difference.path().equals("access[\"cloud_init\"]")
+                                && difference.before() instanceof Text
+                                && difference.after() instanceof Text))
+                        .toList();
+    }
+
+    /** Returns the outputs that an update of such a host changes, so that dependents do not plan with the previous ones. */
+    static Entries plannedOutputs(Change change) {
+        if (!(change instanceof Change.Update update) || of(update.after()).isEmpty()) {
+            return Entries.NONE;
+        }
+        Entries access = HostSpec.Stored.of(update.after()).access();
+        TreeMap<String, Value> outputs = new TreeMap<>();
+        for (String name : List.of("address", "private_address", "port")) {
+            if (update.differences().stream()
+                    .anyMatch(difference -> difference.path().equals("access[\"" + name + "\"]"))) {
+                outputs.put(name, OpaqueValues.containsUnknown(access.get(name)) ? Value.NOTHING : access.get(name));
+            }
+        }
+        if (access.get("private_address") instanceof Value.Nothing && outputs.containsKey("address")) {
+            outputs.put("private_address", outputs.get("address"));
+        }
+        return new Entries(outputs);
+    }
+}

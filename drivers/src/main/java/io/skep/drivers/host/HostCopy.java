@@ -1,0 +1,46 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Turns a host into the lab host or simulated host that stands in for it in a rehearsal. */
+final class HostCopy {
+
+    private HostCopy() {}
+
+    static Entries of(Entries spec, CopyContext copy) {
+        boolean simulated = copy.simulated();
+        String driver = simulated ? "simulated" : "lab";
+        SortedMap<String, Value> settings = new TreeMap<>();
+        if (HostOutputs.of(spec).driver().equals(Optional.of(driver))) {
+            settings.putAll(Values.entriesOf(spec, "settings").entries());
+            if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
+                copy.note("Hosts have other addresses, and publish no ports on this machine.");
+            }
+        } else {
+            // Docker publishes no engine older than 28 for Debian 13.
+            boolean older = copy.realSpecs(copy.address().engine())
+                    .anyMatch(engine -> engine.get("source").equals(Values.text("docker")));
+            if (!simulated) {
+                settings.put("system", Values.text(older ? "debian:bookworm" : "debian:trixie"));
+            }
+            copy.note((simulated
+                            ? "Hosts are simulated"
+                            : "Hosts are Debian " + (older ? 12 : 13) + " containers on this machine")
+                    + ", without the real operating system, size, network or cloud resources.");
+        }
+        return Entries.NONE
+                .with("driver", Values.text(driver))
+                .with("name", spec.get("name"))
+                .with("settings", new Entries(settings))
+                .with("access", Entries.NONE)
+                .with("ready", Values.bool(true));
+    }
+}

@@ -1,0 +1,171 @@
+package io.skep.drivers.provider;
+
+import static io.skep.drivers.support.DriverSchemas.STRINGS;
+import static io.skep.drivers.support.DriverSchemas.TEXT;
+import static io.skep.drivers.support.DriverSchemas.isSet;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.drivers.Driver;
+import io.skep.drivers.ForeignHost;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.drivers.host.BackingVm;
+import io.skep.drivers.host.VmAccess;
+import io.skep.drivers.support.AccessValidator;
+import io.skep.drivers.support.EndpointResolver;
+import io.skep.drivers.support.SshSettings;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reaches a machine that a provider's resource creates and destroys. The driver itself changes nothing, and reads only its
+ * settings, which {@link VmAccess} completes from the state.
+ */
+public final class ProviderDriver implements Driver {
+
+    private static final Schema SETTINGS = SshSettings.schema(
+            List.of(
+                    required(
+                                    BackingVm.RESOURCE,
+                                    new Type.Anything(),
+                                    "The provider's resource that is the machine, such as proxmox_virtual_environment_vm.web[0].")
+                            .replacing(),
+                    required("address", TEXT, "The name or IP address at which skep connects."),
+                    optional(
+                            "private_address",
+                            TEXT,
+                            "The address at which the other hosts reach it. Default: address."),
+                    optional(
+                            "cloud_init",
+                            new Type.Reference(Kinds.CLOUD_INIT),
+                            "The cloud_init that the machine boots with, which sets the user and the keys."),
+                    optional(
+                            "live_attributes",
+                            STRINGS,
+                            "The resource's attributes that change without a restart. Any other update drains the node first.")),
+            List.of());
+
+    private static final List<String> SET_BY_CLOUD_INIT =
+            List.of("user", "key", "host_key", "host_fingerprint", "known_hosts");
+
+    private record Settings(
+            Value resource,
+            Value cloudInit,
+            List<String> liveAttributes,
+            Optional<String> id,
+            String address,
+            Optional<String> privateAddress) {
+        private static final SpecReader<Settings> READER = SpecReader.of(Settings.class);
+    }
+
+    @Override
+    public String name() {
+        return BackingVm.DRIVER;
+    }
+
+    @Override
+    public Schema settings() {
+        return SETTINGS;
+    }
+
+    @Override
+    public List<String> problems(Entries settings) {
+        Settings given = Settings.READER.read(settings);
+        List<String> problems = new ArrayList<>(AccessValidator.validate(settings));
+        Optional<Address> vm = BackingVm.referencedBy(given.resource());
+        if (vm.isEmpty()) {
+            problems.add(
+                    "resource must refer to one instance of a resource block, such as TYPE.NAME or TYPE.NAME[count.index], without quotes or an attribute.");
+        } else {
+            Set<String> attributes = ((Entries) given.resource()).entries().keySet();
+            for (String path : given.liveAttributes()) {
+                String name = path.split("[.\\[]", 2)[0];
+                if (!attributes.contains(name)) {
+                    problems.add("live_attributes lists \"" + path + "\", but "
+                            + vm.get().kind() + " has no such attribute."
+                            + NameSuggester.hint(name, attributes)
+                                    .map(hint -> " " + hint)
+                                    .orElse(""));
+                }
+            }
+        }
+        if (OpaqueValues.isUnknown(given.cloudInit())) {
+            problems.add("cloud_init must refer to a cloud_init block, not to one of its outputs.");
+        }
+        SET_BY_CLOUD_INIT.stream()
+                .filter(name -> isSet(settings, "cloud_init") && isSet(settings, name))
+                .forEach(name -> problems.add(
+                        name + " cannot be set together with cloud_init, which supplies the user and the keys."));
+        return problems;
+    }
+
+    /** Replaces the reference with the resource's address. An invalid one has been reported, and no plan is made of it. */
+    @Override
+    public Entries completed(Entries settings, Beside beside) {
+        return settings.with(
+                BackingVm.RESOURCE,
+                Values.text(
+                        BackingVm.referencedBy(Settings.READER.read(settings).resource())
+                                .orElse(Address.of(Kinds.RESOURCE, "invalid"))
+                                .toString()));
+    }
+
+    @Override
+    public List<String> restartedBy() {
+        return List.of(BackingVm.RESOURCE);
+    }
+
+    @Override
+    public Optional<Found> find(Site site, HostTag tag) {
+        Settings settings = Settings.READER.read(site.settings());
+        // A provider reports no address for a machine that is powered off.
+        Optional<Endpoint> endpoint = Optional.of(settings.address().strip())
+                .filter(address -> !address.isEmpty())
+                .map(new EndpointResolver(site)::endpoint);
+        return settings.id()
+                .map(id -> new Found(
+                        id,
+                        endpoint.isPresent(),
+                        endpoint,
+                        settings.privateAddress().filter(address -> !address.isEmpty()),
+                        Entries.NONE));
+    }
+
+    @Override
+    public Optional<Found> adopt(Site site, HostTag tag, String id) {
+        throw new ForeignHost(
+                "its machine belongs to a provider. Import that resource instead, and the next apply adopts the host");
+    }
+
+    @Override
+    public Optional<String> moveRestriction() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Found create(Site site, HostTag tag) {
+        return find(site, tag)
+                .orElseThrow(() -> new UserError(
+                        "The provider driver works only in a topology that has the resource of " + tag.name() + "."));
+    }
+
+    @Override
+    public void destroy(Site site, HostTag tag) {}
+}

@@ -1,0 +1,129 @@
+# Three managers and two workers on Proxmox VE, cloned from a template with cloud-init.
+#
+#   export PROXMOX_VE_ENDPOINT=https://pve.example.org:8006/ PROXMOX_VE_API_TOKEN=...
+#   export SKEP_STATE_PASSPHRASE=...
+#   skep apply -var template_id=9000 -var subnet=192.0.2.0/24
+
+skep {
+  name = "proxmox"
+}
+
+terraform {
+  required_providers {
+    proxmox = { source = "bpg/proxmox", version = "~> 0.111" }
+  }
+}
+
+# The provider uploads snippets over SSH, because the API cannot.
+provider "proxmox" {
+  ssh {
+    agent    = true
+    username = "root"
+  }
+}
+
+variable "template_id" {
+  type        = number
+  description = "The VM ID of a Debian or Ubuntu template with cloud-init. Another ID replaces the hosts, one at a time."
+}
+
+variable "subnet" {
+  type        = string
+  description = "The network of the bridge vmbr0. Its first address is the gateway, and the hosts get numbers 51 to 55."
+}
+
+variable "pve_node" {
+  type    = string
+  default = "pve"
+}
+
+locals {
+  hosts = {
+    m1 = { role = "manager", number = 51 }
+    m2 = { role = "manager", number = 52 }
+    m3 = { role = "manager", number = 53 }
+    w1 = { role = "worker", number = 54 }
+    w2 = { role = "worker", number = 55 }
+  }
+  addresses = { for name, settings in local.hosts : name => cidrhost(var.subnet, settings.number) }
+}
+
+cloud_init "node" {
+  for_each = local.hosts
+}
+
+# The datastore must allow the content type Snippets.
+resource "proxmox_virtual_environment_file" "user_data" {
+  for_each     = local.hosts
+  node_name    = var.pve_node
+  datastore_id = "local"
+  content_type = "snippets"
+
+  source_raw {
+    file_name = "skep-${each.key}.yaml"
+    data      = cloud_init.node[each.key].user_data
+  }
+}
+
+resource "proxmox_virtual_environment_vm" "node" {
+  for_each  = local.hosts
+  name      = each.key
+  node_name = var.pve_node
+
+  # The node has been drained by then, and a shutdown would wait for a guest agent.
+  stop_on_destroy = true
+
+  clone {
+    vm_id = var.template_id
+  }
+
+  cpu {
+    cores = 2
+  }
+
+  memory {
+    dedicated = 4096
+  }
+
+  network_device {
+    bridge = "vmbr0"
+  }
+
+  initialization {
+    user_data_file_id = proxmox_virtual_environment_file.user_data[each.key].id
+
+    ip_config {
+      ipv4 {
+        address = "${local.addresses[each.key]}/${split("/", var.subnet)[1]}"
+        gateway = cidrhost(var.subnet, 1)
+      }
+    }
+  }
+}
+
+host "node" {
+  for_each = local.hosts
+
+  driver "provider" {
+    resource        = proxmox_virtual_environment_vm.node[each.key]
+    address         = local.addresses[each.key]
+    cloud_init      = cloud_init.node[each.key]
+    live_attributes = ["description", "on_boot", "protection", "tags"]
+  }
+  engine {}
+  swarm { role = each.value.role }
+}
+
+service "web" {
+  image    = "nginx:1.29"
+  replicas = 2
+
+  port {
+    target    = 80
+    published = 80
+  }
+}
+
+output "web" {
+  value = "http://${host.node["w1"].address}/"
+}
