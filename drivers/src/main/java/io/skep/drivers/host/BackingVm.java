@@ -1,6 +1,7 @@
 package io.skep.drivers.host;
 
 import io.skep.drivers.Site;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
@@ -27,15 +28,10 @@ import java.util.TreeSet;
  */
 public record BackingVm(Address resource, List<String> liveAttributes, Optional<Address> cloudInit) {
 
-    public static final String DRIVER = "provider";
-
-    /** The setting that names the resource. */
-    public static final String RESOURCE = "resource";
-
     /** The setting, and the observed value, with the address under which the state has the resource after any moves. */
     static final String FOUND_AT = "found_at";
 
-    private static final String RESOURCE_PATH = "settings[\"" + RESOURCE + "\"]";
+    private static final String RESOURCE_PATH = "settings[\"" + VmReference.RESOURCE + "\"]";
 
     private record Settings(String resource, List<String> liveAttributes, Optional<String> cloudInit) {
         private static final SpecReader<Settings> READER = SpecReader.of(Settings.class);
@@ -48,7 +44,7 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
     /** Returns the VM in a host's spec or observed values. A host of another driver has none. */
     public static Optional<BackingVm> of(Entries host) {
         HostValues values = HostValues.READER.read(host);
-        return values.driver().equals(DRIVER)
+        return values.driver().equals(VmReference.DRIVER)
                 ? Optional.of(of(HostSpec.Stored.of(host).merged(), values.foundAt()))
                 : Optional.empty();
     }
@@ -61,24 +57,13 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
                 read.cloudInit().map(name -> Address.parseReference(Kinds.CLOUD_INIT, name)));
     }
 
-    /** Returns the resource that a reference evaluates to: an object of that one resource's unknown attributes. */
-    public static Optional<Address> referencedBy(Value reference) {
-        List<String> resources = OpaqueValues.origins(List.of(reference)).stream()
-                .map(Value.Origin::resource)
-                .distinct()
-                .toList();
-        return reference instanceof Entries && resources.size() == 1
-                ? Optional.of(Address.parse(resources.getFirst())).filter(vm -> Kinds.isProviderResource(vm.kind()))
-                : Optional.empty();
-    }
-
     /**
      * Returns a host block that depends on no other instance of its VM's block than those that it reads. A reference through
      * {@code each.value} or a local depends on all instances, which would make every VM wait for every drain.
      */
     public static EvaluatedBlock withoutOtherVms(EvaluatedBlock block) {
-        Optional<Address> vm =
-                referencedBy(OpaqueValues.entry(OpaqueValues.entry(block.body().get("driver"), DRIVER), RESOURCE));
+        Optional<Address> vm = VmReference.referencedBy(OpaqueValues.entry(
+                OpaqueValues.entry(block.body().get("driver"), VmReference.DRIVER), VmReference.RESOURCE));
         if (vm.isEmpty()) {
             return block;
         }

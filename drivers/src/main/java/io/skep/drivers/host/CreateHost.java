@@ -7,6 +7,7 @@ import io.skep.drivers.LocalSetup;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.ConcurrencyLimiter;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
@@ -32,7 +33,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
 
     @Override
     public String title() {
-        return (Drivers.named(driver).adopts() || driver.equals(BackingVm.DRIVER) ? "Adopt" : "Create") + " host "
+        return (Drivers.named(driver).adopts() || driver.equals(VmReference.DRIVER) ? "Adopt" : "Create") + " host "
                 + name + " (" + driver + ")";
     }
 
@@ -40,7 +41,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         HostTag tag = new HostTag(context.ownership(), address, name);
         Driver hostDriver = Drivers.named(driver);
-        Site site = driver.equals(BackingVm.DRIVER)
+        Site site = driver.equals(VmReference.DRIVER)
                 ? VmAccess.forApply(context, address, settings)
                 : hostDriver.adopts() ? Site.adopting(context, settings) : Site.of(context, settings);
         Found host = ConcurrencyLimiter.create(hostDriver, site, tag);

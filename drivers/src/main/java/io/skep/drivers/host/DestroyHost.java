@@ -3,6 +3,7 @@ package io.skep.drivers.host;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -22,7 +23,7 @@ public record DestroyHost(Address address, String driver, String name, Entries s
 
     @Override
     public String title() {
-        return (Drivers.named(driver).adopts() || driver.equals(BackingVm.DRIVER) ? "Release" : "Destroy") + " host "
+        return (Drivers.named(driver).adopts() || driver.equals(VmReference.DRIVER) ? "Release" : "Destroy") + " host "
                 + name + " (" + driver + ")";
     }
 

@@ -1,6 +1,7 @@
 package io.skep.drivers.host;
 
 import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
@@ -90,7 +91,7 @@ public record HostSpec(String driver, String name, Entries settings) {
     /** Returns whether the host's first SSH host key came in user data that its containers may be able to read. */
     boolean exposesHostKey() {
         return Drivers.named(driver).exposesHostKey()
-                || (driver.equals(BackingVm.DRIVER)
+                || (driver.equals(VmReference.DRIVER)
                         && BackingVm.of(settings, Optional.empty()).cloudInit().isPresent());
     }
 

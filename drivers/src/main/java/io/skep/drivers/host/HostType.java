@@ -7,6 +7,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
@@ -67,7 +68,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
      * {@link Site#path}. Other drivers get their paths as written.
      */
     private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS =
-            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack", BackingVm.DRIVER);
+            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack", VmReference.DRIVER);
 
     /**
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
@@ -218,7 +219,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
             Driver driver = Drivers.named(spec.driver());
             Site site = Site.of(
                     context,
-                    spec.driver().equals(BackingVm.DRIVER)
+                    spec.driver().equals(VmReference.DRIVER)
                             ? VmAccess.forRefresh(context, target)
                             : HostSpec.settingsForRefresh(target));
             Optional<Found> host = driver.find(site, tag);

@@ -4,7 +4,7 @@ import io.skep.drivers.CloudInit;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
-import io.skep.drivers.host.BackingVm;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.local.LocalPaths;
@@ -39,7 +39,7 @@ public record GenerateUserData(Address address, Entries spec) implements Step {
     @Override
     public Entries run(ApplyContext context) {
         Spec given = Spec.READER.read(context.resolve(spec));
-        LoginKey loginKey = new LoginKey(Site.of(context, Entries.NONE), BackingVm.DRIVER);
+        LoginKey loginKey = new LoginKey(Site.of(context, Entries.NONE), VmReference.DRIVER);
         String authorizedKey = loginKey.ensure();
         SshKey hostKey = SshKey.generate("skep-host");
         CloudInit init = new CloudInit(given.hostname().orElse(address.label()), given.user(), hostKey, authorizedKey);

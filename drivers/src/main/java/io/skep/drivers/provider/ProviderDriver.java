@@ -11,11 +11,10 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
-import io.skep.drivers.host.BackingVm;
-import io.skep.drivers.host.VmAccess;
 import io.skep.drivers.support.AccessValidator;
 import io.skep.drivers.support.EndpointResolver;
 import io.skep.drivers.support.SshSettings;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
@@ -36,14 +35,14 @@ import java.util.Set;
 
 /**
  * Reaches a machine that a provider's resource creates and destroys. The driver itself changes nothing, and reads only its
- * settings, which {@link VmAccess} completes from the state.
+ * settings, which the host resource completes from the state.
  */
 public final class ProviderDriver implements Driver {
 
     private static final Schema SETTINGS = SshSettings.schema(
             List.of(
                     required(
-                                    BackingVm.RESOURCE,
+                                    VmReference.RESOURCE,
                                     new Type.Anything(),
                                     "The provider's resource that is the machine, such as proxmox_virtual_environment_vm.web[0].")
                             .replacing(),
@@ -77,7 +76,7 @@ public final class ProviderDriver implements Driver {
 
     @Override
     public String name() {
-        return BackingVm.DRIVER;
+        return VmReference.DRIVER;
     }
 
     @Override
@@ -89,7 +88,7 @@ public final class ProviderDriver implements Driver {
     public List<String> problems(Entries settings) {
         Settings given = Settings.READER.read(settings);
         List<String> problems = new ArrayList<>(AccessValidator.validate(settings));
-        Optional<Address> vm = BackingVm.referencedBy(given.resource());
+        Optional<Address> vm = VmReference.referencedBy(given.resource());
         if (vm.isEmpty()) {
             problems.add(
                     "resource must refer to one instance of a resource block, such as TYPE.NAME or TYPE.NAME[count.index], without quotes or an attribute.");
@@ -120,16 +119,16 @@ public final class ProviderDriver implements Driver {
     @Override
     public Entries completed(Entries settings, Beside beside) {
         return settings.with(
-                BackingVm.RESOURCE,
+                VmReference.RESOURCE,
                 Values.text(
-                        BackingVm.referencedBy(Settings.READER.read(settings).resource())
+                        VmReference.referencedBy(Settings.READER.read(settings).resource())
                                 .orElse(Address.of(Kinds.RESOURCE, "invalid"))
                                 .toString()));
     }
 
     @Override
     public List<String> restartedBy() {
-        return List.of(BackingVm.RESOURCE);
+        return List.of(VmReference.RESOURCE);
     }
 
     @Override

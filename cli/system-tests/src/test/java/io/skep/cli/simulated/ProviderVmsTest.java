@@ -2,90 +2,15 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
-import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.cli.terminal.Terminal;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
-import java.io.ByteArrayInputStream;
+import io.skep.swarm.data.SimulatedVolumes;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that every change to a provider's VM that is a host passes through the disruption rules, or is refused. */
-class ProviderVmsTest {
-
-    private static final String TOPOLOGY = """
-            skep { name = "shop" }
-            terraform {
-              required_providers {
-                fake = { source = "example/fake" }
-              }
-            }
-            resource "fake_image" "base" {
-              name = "one"
-              note = "first"
-              lifecycle { create_before_destroy = true }
-            }
-            resource "fake_vm" "all" {
-              for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"])
-              name     = each.key
-              image    = fake_image.base.id
-              memory   = 1
-              note     = "a"
-            }
-            host "all" {
-              for_each = fake_vm.all
-              driver "provider" {
-                resource        = each.value
-                address         = each.value.ip
-                host_key        = each.value.host_key
-                live_attributes = ["note", "ip"]
-              }
-              engine {}
-              swarm { role = each.key == "delta" || each.key == "echo" ? "worker" : "manager" }
-            }
-            service "web" {
-              image    = "web:1"
-              replicas = 4
-            }
-            """;
-
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private final List<String> changes = new ArrayList<>();
-    private SimulatedWorld world;
-    private String failing = "";
-
-    @BeforeEach
-    void createSwarm() throws IOException {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        apply();
-        changes.clear();
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
-    }
+class ProviderVmsTest extends ProviderVmsFixture {
 
     @Test
     void a_new_image_replaces_each_vm_while_only_its_node_is_away() throws IOException {
@@ -263,66 +188,66 @@ class ProviderVmsTest {
                 .containsPattern("ip += \\(sensitive value\\)");
     }
 
-    /** Applies the topology, and checks that nothing is left to do. */
-    private String apply() {
-        String output = succeed("apply", "-auto-approve", "-parallelism=1");
-        assertThat(succeed("plan")).contains("No changes.");
-        return output;
+    @Test
+    void a_declared_volume_survives_the_replacement_of_every_vm() throws IOException {
+        edit("service \"web\"", """
+                volume "db" { host = host.all["delta"] }
+                service "db" {
+                  image = "postgres:17"
+                  mount {
+                    source = volume.db.name
+                    target = "/data"
+                  }
+                }
+                service "web\"""");
+        apply();
+        world.write("delta", SimulatedVolumes.dataFile("db"), "rows");
+        edit("\"one\"", "\"two\"");
+
+        apply();
+
+        assertThat(world.file("delta", SimulatedVolumes.dataFile("db"))).contains("rows");
+        assertThat(changes).hasSize(10).allMatch(change -> change.matches("\\w+ (\\w+) without \\[\\1]"));
     }
 
-    private String succeed(String... args) {
-        RunResult result = run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    @Test
+    void a_host_is_told_from_a_successor_with_the_same_id() {
+        world.vanish("delta");
+        succeed("apply", "-auto-approve", "-target=fake_vm.all[\"delta\"]");
+
+        assertThat(succeed("plan")).contains("host.all[\"delta\"] will be created");
+        apply();
+
+        assertThat(away()).isEmpty();
     }
 
-    private String refusal(String... flags) {
-        RunResult result = run(Stream.concat(Stream.of("apply", "-auto-approve"), Stream.of(flags))
-                .toArray(String[]::new));
-        assertThat(result.exit()).as(result.out()).isNotZero();
+    @Test
+    void the_old_vm_is_drained_although_the_topology_has_the_login_of_its_successor() throws IOException {
+        edit("= each.value.host_key", "= each.value.name == \"echo\" ? \"simulated 6\" : each.value.host_key");
+        edit("= fake_image.base.id", "= each.key == \"echo\" ? \"two\" : fake_image.base.id");
+
+        assertThat(apply()).contains("Drain echo").doesNotContain("not refreshed");
+        assertThat(changes).containsExactly("destroy echo without [echo]", "create echo without [echo]");
+    }
+
+    @Test
+    void a_host_that_is_removed_alone_leaves_its_vm_running() throws IOException {
+        edit("for_each = fake_vm.all", "for_each = { for name, vm in fake_vm.all : name => vm if name != \"echo\" }");
+
+        assertThat(apply()).doesNotContain("the machine and its disks");
+
+        assertThat(away()).containsExactly("echo");
         assertThat(changes).isEmpty();
-        return result.err().replaceAll("\\s+", " ");
     }
 
-    private RunResult run(String... args) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        Components components = Components.withFleet(world).with(new VmProvider(world, this::record));
-        CommandContext context = new CommandContext(
-                new ByteArrayInputStream(new byte[0]),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                Map.of(),
-                _ -> Terminal.NONE,
-                clock,
-                () -> components);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
-        return new RunResult(exit, out.toString(), err.toString());
-    }
+    @Test
+    void a_host_that_names_another_vm_is_replaced() throws IOException {
+        edit("for_each = fake_vm.all", "for_each = merge(fake_vm.all, { echo = fake_vm.other })");
+        edit("service \"web\"", "resource \"fake_vm\" \"other\" { name = \"foxtrot\" }\nservice \"web\"");
 
-    private synchronized void record(String change) {
-        if (change.equals(failing)) {
-            throw new UserError("The hypervisor is busy.");
-        }
-        changes.add(change + " without " + away());
-    }
+        assertThat(apply()).contains("host.all[\"echo\"] must be replaced", "Drain echo");
 
-    /** Returns the machines of the first topology that are not active nodes. */
-    private Set<String> away() {
-        Set<String> away = new TreeSet<>(Set.of("alpha", "bravo", "charlie", "delta", "echo"));
-        world.swarms().stream()
-                .flatMap(swarm -> swarm.objects("nodes").stream())
-                .filter(node ->
-                        node.path("Spec").path("Availability").asString("").equals("active"))
-                .forEach(node ->
-                        away.remove(node.path("Description").path("Hostname").asString("")));
-        return away;
-    }
-
-    private void edit(String before, String after) throws IOException {
-        String text = Files.readString(directory.resolve("main.hcl"));
-        assertThat(text).contains(before);
-        Files.writeString(directory.resolve("main.hcl"), text.replace(before, after));
+        assertThat(away()).containsExactly("echo");
+        assertThat(world.engineRuns("foxtrot")).isTrue();
     }
 }

@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** A provider's answer to {@code GetProviderSchema}. Each type stays in its bytes until it is asked for. */
 final class PluginSchema implements ProviderSchema {
@@ -29,7 +30,8 @@ final class PluginSchema implements ProviderSchema {
     PluginSchema(String version, int protocol, ProtoMessage response) {
         this.version = version;
         this.protocol = protocol;
-        this.configuration = block(response.message(/* provider */ 1).message(/* block */ 2));
+        this.configuration =
+                withoutRequired(block(response.message(/* provider */ 1).message(/* block */ 2)));
         this.resources = index(response.messages(/* resource_schemas */ 2));
         this.dataSources = index(response.messages(/* data_source_schemas */ 3));
         this.capabilities = response.message(/* server_capabilities */ 6);
@@ -128,5 +130,24 @@ final class PluginSchema implements ProviderSchema {
             case 5 -> object.with(Trait.GROUP);
             default -> object;
         };
+    }
+
+    /**
+     * Leaves it to the provider to insist on its settings. One that an environment variable can supply is reported as required
+     * only while that is unset, and the schema is cached.
+     */
+    private static ValueSchema withoutRequired(ValueSchema block) {
+        TreeMap<String, ValueSchema> attributes = new TreeMap<>(block.attributes());
+        attributes.replaceAll((_, attribute) -> attribute.is(Trait.BLOCK)
+                ? attribute
+                : new ValueSchema(
+                        attribute.shape(),
+                        attribute.attributes(),
+                        attribute.elements(),
+                        attribute.traits().stream()
+                                .map(trait -> trait == Trait.REQUIRED ? Trait.OPTIONAL : trait)
+                                .collect(Collectors.toSet()),
+                        attribute.description()));
+        return new ValueSchema(block.shape(), attributes, block.elements(), block.traits(), block.description());
     }
 }

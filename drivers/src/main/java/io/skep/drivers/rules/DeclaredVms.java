@@ -1,4 +1,4 @@
-package io.skep.drivers.provider;
+package io.skep.drivers.rules;
 
 import io.skep.drivers.host.BackingVm;
 import io.skep.drivers.host.HostSpec;

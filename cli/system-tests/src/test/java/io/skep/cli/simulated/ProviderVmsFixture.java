@@ -1,0 +1,151 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A swarm of three managers and two workers on the VMs of a {@link VmProvider}, and a record of the changes to those. */
+abstract class ProviderVmsFixture {
+
+    static final String TOPOLOGY = """
+            skep { name = "shop" }
+            terraform {
+              required_providers {
+                fake = { source = "example/fake" }
+              }
+            }
+            resource "fake_image" "base" {
+              name = "one"
+              note = "first"
+              lifecycle { create_before_destroy = true }
+            }
+            resource "fake_vm" "all" {
+              for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"])
+              name     = each.key
+              image    = fake_image.base.id
+              memory   = 1
+              note     = "a"
+            }
+            host "all" {
+              for_each = fake_vm.all
+              driver "provider" {
+                resource        = each.value
+                address         = each.value.ip
+                host_key        = each.value.host_key
+                live_attributes = ["note", "ip"]
+              }
+              engine {}
+              swarm { role = each.key == "delta" || each.key == "echo" ? "worker" : "manager" }
+            }
+            service "web" {
+              image    = "web:1"
+              replicas = 4
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    private final FakePace clock = new FakePace();
+    final List<String> changes = new ArrayList<>();
+    SimulatedWorld world;
+    String failing = "";
+
+    @BeforeEach
+    void createSwarm() throws IOException {
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        apply();
+        changes.clear();
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    /** Applies the topology, and checks that nothing is left to do. */
+    String apply() {
+        String output = succeed("apply", "-auto-approve", "-parallelism=1");
+        assertThat(succeed("plan")).contains("No changes.");
+        return output;
+    }
+
+    String succeed(String... args) {
+        RunResult result = run(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+
+    String refusal(String... flags) {
+        RunResult result = run(Stream.concat(Stream.of("apply", "-auto-approve"), Stream.of(flags))
+                .toArray(String[]::new));
+        assertThat(result.exit()).as(result.out()).isNotZero();
+        assertThat(changes).isEmpty();
+        return result.err().replaceAll("\\s+", " ");
+    }
+
+    RunResult run(String... args) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Components components = Components.withFleet(world).with(new VmProvider(world, this::record));
+        CommandContext context = new CommandContext(
+                new ByteArrayInputStream(new byte[0]),
+                new PrintWriter(out),
+                new PrintWriter(err),
+                Map.of(),
+                _ -> Terminal.NONE,
+                clock,
+                () -> components);
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
+        return new RunResult(exit, out.toString(), err.toString());
+    }
+
+    private synchronized void record(String change) {
+        if (change.equals(failing)) {
+            throw new UserError("The hypervisor is busy.");
+        }
+        changes.add(change + " without " + away());
+    }
+
+    /** Returns the machines of the first topology that are not active nodes. */
+    Set<String> away() {
+        Set<String> away = new TreeSet<>(Set.of("alpha", "bravo", "charlie", "delta", "echo"));
+        world.swarms().stream()
+                .flatMap(swarm -> swarm.objects("nodes").stream())
+                .filter(node ->
+                        node.path("Spec").path("Availability").asString("").equals("active"))
+                .forEach(node ->
+                        away.remove(node.path("Description").path("Hostname").asString("")));
+        return away;
+    }
+
+    void edit(String before, String after) throws IOException {
+        String text = Files.readString(directory.resolve("main.hcl"));
+        assertThat(text).contains(before);
+        Files.writeString(directory.resolve("main.hcl"), text.replace(before, after));
+    }
+}

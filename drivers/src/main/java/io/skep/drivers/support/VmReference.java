@@ -1,0 +1,31 @@
+package io.skep.drivers.support;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+
+/** How a driver block names a provider's VM. The driver and the host resource both read that. */
+public final class VmReference {
+
+    public static final String DRIVER = "provider";
+
+    /** The setting that names the resource. */
+    public static final String RESOURCE = "resource";
+
+    private VmReference() {}
+
+    /** Returns the resource that a reference evaluates to: an object of that one resource's unknown attributes. */
+    public static Optional<Address> referencedBy(Value reference) {
+        List<String> resources = OpaqueValues.origins(List.of(reference)).stream()
+                .map(Value.Origin::resource)
+                .distinct()
+                .toList();
+        return reference instanceof Entries && resources.size() == 1
+                ? Optional.of(Address.parse(resources.getFirst())).filter(vm -> Kinds.isProviderResource(vm.kind()))
+                : Optional.empty();
+    }
+}
