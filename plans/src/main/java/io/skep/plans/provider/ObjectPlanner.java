@@ -85,7 +85,7 @@ final class ObjectPlanner {
             return planExisting(session, providerSpec, session.upgrade(existing.get()), config);
         }
         ObjectView view = session.view(question.spec());
-        Value planned = note(session.plan(Value.NOTHING, config, "")).value();
+        Value planned = note(session.planCreate(config, "")).value();
         return decision(new Change.Create(address, view.shown(planned), false), view, planned, providerSpec);
     }
 
@@ -150,7 +150,7 @@ final class ObjectPlanner {
                 ? Reply.of(prior.value())
                 : note(session.plan(
                         prior.value(),
-                        ConfigValues.ignoring(schema, config, prior.value(), ignoredPaths()),
+                        config, ignoredPaths(),
                         prior.privateData()));
         List<String> forcing = ProposedValues.forcingReplacement(schema, prior.value(), update);
         Optional<Change.Cause> cause = prior.tainted()
@@ -188,7 +188,7 @@ final class ObjectPlanner {
         }
         // The first answer still holds the old object's computed values.
         Value planned =
-                note(session.plan(Value.NOTHING, config, update.privateData())).value();
+                note(session.planCreate(config, update.privateData())).value();
         return decision(
                 new Change.Replace(
                         address,

@@ -119,15 +119,24 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
         return new ProviderObject(provider, writer, type.version(), value, stored.privateData(), stored.tainted());
     }
 
-    /** Plans a create if the prior object is null, and else an update. */
-    Reply plan(Value prior, Value config, String privateData) throws RemoteException, InterruptedException {
+    Reply planCreate(Value config, String privateData) throws RemoteException, InterruptedException {
+        return plan(Value.NOTHING, config, List.of(), privateData);
+    }
+
+    /** Plans a create if the prior object is null, and else an update that leaves the ignored paths as they are. */
+    Reply plan(Value prior, Value declared, List<List<String>> ignored, String privateData)
+            throws RemoteException, InterruptedException {
+        Value config = ConfigValues.ignoring(type.block(), declared, prior, ignored);
         Reply planned = client.plan(
                         type, prior, ProposedValues.propose(type.block(), prior, config), config, privateData)
                 .orThrow();
         if (!(planned.value() instanceof Entries)) {
             throw new RemoteException(writer + " planned no object, which is a bug in the provider", false);
         }
-        return planned;
+        // The older SDK may plan a default, or its own spelling, where it was sent the prior value.
+        return planned.legacy()
+                ? planned.withValue(ConfigValues.restoring(type.block(), planned.value(), prior, ignored))
+                : planned;
     }
 
     Reply planDestroy(ProviderObject prior) throws RemoteException, InterruptedException {

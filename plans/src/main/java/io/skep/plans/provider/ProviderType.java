@@ -106,6 +106,6 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
 
     /** Returns the outputs that dependents see while the plan is made. */
     static Entries plannedOutputs(ObjectView view, Value planned) {
-        return view.of(planned).overlaidWith(Entries.NONE.with(OBJECT, Values.bool(true)));
+        return view.forExpressions(planned).overlaidWith(Entries.NONE.with(OBJECT, Values.bool(true)));
     }
 }

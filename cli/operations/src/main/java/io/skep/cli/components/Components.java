@@ -1,5 +1,6 @@
 package io.skep.cli.components;
 
+import io.skep.plans.provider.ProviderOrder;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
 import io.skep.cli.simulation.RoutingConnections;
@@ -121,6 +122,7 @@ public record Components(
         rules.add(new FirewallsAroundMembership());
         rules.add(new SettingsOrder());
         rules.add(new ExpiryOutlivesResources());
+        rules.add(new ProviderOrder());
         rules.add(new ProviderResourcesAroundHosts());
         return new Components(types, blocks, rules, Components::createConnections);
     }

@@ -30,7 +30,7 @@ public interface Deciding {
      * @param spec its spec, with what this plan determines resolved
      * @param specs the same for its dependencies
      * @param requested why it must be replaced even if nothing differs
-     * @param dependencyChanges whether this plan changes any of its dependencies
+     * @param dependencyChanges whether it is a data source that must wait for a change to a dependency
      * @param removal the change that the planner proposes for a resource that is not declared
      */
     record Question(

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -13,7 +14,7 @@ import java.util.List;
  * @param ignoresAll whether all changes are ignored once the resource exists
  * @param ignoredPaths the attributes whose changes are ignored once the resource exists, each as a list of path segments
  * @param createBeforeDestroy whether a replacement creates the new instance before it destroys the old one
- * @param triggers the resources and attributes whose changes force replacement
+ * @param triggers the resources and attributes whose changes force replacement, or postpone the read of a data source
  * @param preconditions conditions that must hold before the resource is changed
  * @param postconditions conditions that must hold after the resource is changed
  * @param location the source location of the block
@@ -44,6 +45,16 @@ public record Lifecycle(
         triggers = List.copyOf(triggers);
         preconditions = List.copyOf(preconditions);
         postconditions = List.copyOf(postconditions);
+    }
+
+    /** Returns whether a data source lists such a dependency among its triggers if it awaits it. It awaits every other kind. */
+    public static boolean canAwait(Address dependency) {
+        return dependency.is(Kinds.HOST) || Kinds.isFromProvider(dependency.kind());
+    }
+
+    public Lifecycle withTriggers(List<Trigger> others) {
+        return new Lifecycle(
+                preventDestroy, ignoresAll, ignoredPaths, createBeforeDestroy, others, preconditions, postconditions, location);
     }
 
     /** Returns whether all changes to a top-level attribute or block are ignored. */

@@ -16,7 +16,7 @@ public interface ValueResolver {
 
     /**
      * Returns the value, or empty if an output that it depends on does not exist yet. A value derived from a sensitive
-     * variable is a secret.
+     * variable is a secret. A collection from a provider's plan may have unknown parts.
      */
     Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs);
 }

@@ -139,10 +139,6 @@ final class ChangePlanner {
 
     private Question question(Address address, Optional<Change> removal) {
         Lifecycle lifecycle = inputs.directives().lifecycle(address);
-        boolean dependencyChanges = inputs.desired(address).stream()
-                .flatMap(resource -> resource.dependencies().stream())
-                .anyMatch(dependency ->
-                        changes.containsKey(dependency) && !(changes.get(dependency) instanceof Change.NoOp));
         return new Question(
                 address,
                 inputs.desired(address),
@@ -152,7 +148,7 @@ final class ChangePlanner {
                 inputs.observed(address),
                 lifecycle,
                 requestedReplacement(address, lifecycle),
-                dependencyChanges,
+                address.is(Kinds.DATA) && Decisions.mustReadLater(address, inputs, changes, specs),
                 removal);
     }
 

@@ -1,5 +1,11 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.text.value.Value.Entries;
+import java.util.stream.Stream;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
@@ -52,5 +58,29 @@ final class Decisions {
 
     List<Question> questions() {
         return questions;
+    }
+
+    /**
+     * Returns whether the changes so far outdate what the refresh read for a data source. As in Terraform, a change to a resource
+     * that it reaches only through a variable, a local value or an output does not, unless it alters the arguments.
+     */
+    static boolean mustReadLater(
+            Address data, PlanInputs inputs, Map<Address, Change> changes, Map<Address, Entries> specs) {
+        List<Address> dependencies = inputs.desired(data).stream()
+                .flatMap(resource -> resource.dependencies().stream())
+                .toList();
+        List<Address> changing = dependencies.stream()
+                .filter(address -> changes.containsKey(address) && !(changes.get(address) instanceof Change.NoOp))
+                .toList();
+        if (changing.isEmpty()) {
+            return false;
+        }
+        List<Lifecycle.Trigger> awaited = inputs.directives().lifecycle(data).triggers();
+        DeferredValues refreshed = DeferredValues.beforeChanges(inputs.resolver(), inputs::outputs);
+        return changing.stream()
+                        .anyMatch(address -> !Lifecycle.canAwait(address) || awaited.contains(new Lifecycle.Trigger(address, "")))
+                || Stream.concat(Stream.of(data), dependencies.stream().filter(address -> address.is(Kinds.PROVIDER)))
+                        .flatMap(address -> inputs.desired(address).stream())
+                        .anyMatch(resource -> !refreshed.resolveKnown(resource.spec()).equals(specs.get(resource.address())));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.config.Directives.Move;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Capabilities.Naming;
@@ -91,8 +92,22 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                     }
                 }
             }
+            followCount(builder, entries);
             restoreDeposed(builder, entries);
             return new MovedResources(builder.build(), entries, diagnostics);
+        }
+
+        /** As in Terraform, a provider's resource keeps its object as instance 0 when its block gains or loses {@code count}. */
+        private void followCount(StateBuilder builder, List<JournalEntry> entries) {
+            Optional<String> first = Optional.of("0");
+            for (Address from : state.resources().keySet()) {
+                if (Kinds.isProviderResource(from.kind()) && (from.key().isEmpty() || from.key().equals(first))) {
+                    Address to = from.keyed(from.key().isEmpty() ? first : Optional.empty());
+                    if (topology.resources().containsKey(to) && builder.resource(from).isPresent() && builder.resource(to).isEmpty()) {
+                        move(builder, entries, from, to);
+                    }
+                }
+            }
         }
 
         /**

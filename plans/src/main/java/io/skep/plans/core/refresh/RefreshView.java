@@ -134,6 +134,6 @@ public record RefreshView(
     }
 
     public DeferredValues deferredValues() {
-        return new DeferredValues(context.resolver(), resourceOutputs::get);
+        return DeferredValues.beforeChanges(context.resolver(), resourceOutputs::get);
     }
 }

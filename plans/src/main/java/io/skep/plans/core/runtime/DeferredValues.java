@@ -1,5 +1,7 @@
 package io.skep.plans.core.runtime;
 
+import io.skep.plans.text.value.OpaqueValues;
+import java.util.stream.IntStream;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.failure.UserError;
@@ -27,6 +29,7 @@ public final class DeferredValues {
     private final ValueResolver resolver;
     private final Function<Address, Entries> outputs;
     private final Consumer<Value> onReveal;
+    private final boolean beforeChanges;
 
     /**
      * Creates an instance that resolves against {@code outputs}, which returns a resource's latest outputs or {@link
@@ -38,20 +41,65 @@ public final class DeferredValues {
 
     /** Creates an instance that also passes every secret that it reveals to {@code onReveal}. */
     public DeferredValues(ValueResolver resolver, Function<Address, Entries> outputs, Consumer<Value> onReveal) {
+        this(resolver, outputs, onReveal, false);
+    }
+
+    private DeferredValues(
+            ValueResolver resolver, Function<Address, Entries> outputs, Consumer<Value> onReveal, boolean beforeChanges) {
+        this.beforeChanges = beforeChanges;
         this.resolver = resolver;
         this.outputs = outputs;
         this.onReveal = onReveal;
     }
 
+    /**
+     * Creates an instance for outputs that a plan may still change. An expression may need what a provider's object has only after
+     * its change, such as a new key of a map. It then stays unknown, and the planner reports it if it still fails there.
+     */
+    public static DeferredValues beforeChanges(ValueResolver resolver, Function<Address, Entries> outputs) {
+        return new DeferredValues(resolver, outputs, _ -> {}, true);
+    }
+
     /** Resolves every unknown value that can already be computed. The others stay unknown, and secrets stay secret. */
     public Value resolveKnown(Value value) {
         return switch (value) {
-            case Later(Value.Source source, var _) ->
-                resolver.resolve(source, this::output).orElse(value);
+            case Later later -> resolveUnknown(later);
             case Secret(Value inner, Value.Source source) -> new Secret(unwrap(resolveKnown(inner)), source);
             case Items _, Entries _ -> mapChildren(value, this::resolveKnown);
             case Masked _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
+    }
+
+    private Value resolveUnknown(Later later) {
+        try {
+            return resolver.resolve(later.source(), this::output)
+                    .map(found -> withKnownParts(later, found))
+                    .orElse(later);
+        } catch (UserError e) {
+            if (beforeChanges && later.origins().stream().anyMatch(Origin::isFromProvider)) {
+                return later;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns what is known of a value. Each other part becomes an unknown value that takes that part from the whole. */
+    private static Value withKnownParts(Later whole, Value found) {
+        if (!OpaqueValues.containsUnknown(found)) {
+            return found;
+        }
+        Function<Value, Later> part = key -> new Later(
+                new Value.Source("value[key]", Entries.NONE.with("value", whole).with("key", key)), whole.origins());
+        if (found instanceof Entries(var entries)) {
+            TreeMap<String, Value> parts = new TreeMap<>(entries);
+            parts.replaceAll((key, inner) -> withKnownParts(part.apply(new Text(key)), inner));
+            return new Entries(parts);
+        }
+        return found instanceof Items(var items)
+                ? new Items(IntStream.range(0, items.size())
+                        .mapToObj(index -> withKnownParts(part.apply(Numeric.of(index)), items.get(index)))
+                        .toList())
+                : whole;
     }
 
     /** Applies {@link #resolveKnown(Value)} to each entry. */

@@ -1,5 +1,7 @@
 package io.skep.plans.hcl.eval;
 
+import io.skep.plans.text.value.Value.Later;
+import java.util.SortedSet;
 import io.skep.plans.hcl.eval.CollectionEvaluator.ObjectBuilder.DuplicateKeys;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
@@ -88,6 +90,9 @@ final class CollectionEvaluator {
         for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
             Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
             Value include = evaluateCondition(loop.condition(), loopScope);
+            if (OpaqueValues.containsUnknown(include)) {
+                return strict.defer(loop, scope, List.of(collection, include));
+            }
             isSensitive |= include instanceof Secret;
             if (isTrue(include)) {
                 items.add(evaluator.evaluateOrThrow(loop.value(), loopScope));
@@ -107,6 +112,9 @@ final class CollectionEvaluator {
         for (Iteration iteration : Iteration.over(evaluator, collection, loop.collection(), scope)) {
             Scope loopScope = iteration.bodyScope(scope, loop.keyVariable(), loop.valueVariable());
             Value include = evaluateCondition(loop.condition(), loopScope);
+            if (OpaqueValues.containsUnknown(include)) {
+                return strict.defer(loop, scope, List.of(collection, include));
+            }
             isSensitive |= include instanceof Secret;
             if (isTrue(include)) {
                 Value key = evaluator.evaluateOrThrow(loop.key(), loopScope);
@@ -162,8 +170,8 @@ final class CollectionEvaluator {
     }
 
     /**
-     * Evaluates the condition of a for-expression, which must be known. If the condition is sensitive, returns it as a
-     * {@link Secret}.
+     * Evaluates the condition of a for-expression. It may be unknown only because of a provider, as in Terraform. If the
+     * condition is sensitive, returns it as a {@link Secret}.
      */
     private Value evaluateCondition(@Nullable Expression condition, Scope scope) {
         if (condition == null) {
@@ -171,6 +179,9 @@ final class CollectionEvaluator {
         }
         Value value = evaluator.evaluateOrThrow(condition, scope);
         if (OpaqueValues.containsUnknown(value)) {
+            if (waitsForProvider(value)) {
+                return value;
+            }
             throw EvaluationFailure.of(
                     "Condition known only after apply",
                     "The elements of a collection must be known at plan time, but this condition depends on "
@@ -181,6 +192,13 @@ final class CollectionEvaluator {
         }
         OperatorEvaluator.requireBool(OpaqueValues.reveal(value), condition, scope);
         return value;
+    }
+
+    /** An unknown value without origins comes from a provider's plan. */
+    private static boolean waitsForProvider(Value value) {
+        SortedSet<Value.Origin> origins = OpaqueValues.origins(List.of(value));
+        return value instanceof Later
+                && (origins.isEmpty() || origins.stream().anyMatch(Value.Origin::isFromProvider));
     }
 
     private static boolean isTrue(Value condition) {

@@ -31,8 +31,10 @@ final class BlockParser {
 
     Block parse() {
         context.enter();
+        String outerType = context.blockType;
         try {
             Token typeToken = context.tokens.read();
+            context.blockType = context.tokens.textOf(typeToken);
             List<Label> labels = parseLabels(typeToken);
             SourceRange typeRange = context.range(typeToken);
             SourceRange header =
@@ -49,6 +51,7 @@ final class BlockParser {
             readClosingBrace(block);
             return block;
         } finally {
+            context.blockType = outerType;
             context.leave();
         }
     }

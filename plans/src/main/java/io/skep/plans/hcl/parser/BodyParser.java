@@ -243,6 +243,7 @@ final class BodyParser {
 
     private AttributeSyntax parseValue(String name, SourceRange nameRange) {
         readEqualsSign(name);
+        context.inProviderMap = name.equals("providers") && context.blockType.equals("module");
         Expression value = context.expressions.parseAndCheck(context.expressions::parse);
         return new AttributeSyntax(name, nameRange, value, nameRange.to(value.range()));
     }

@@ -120,7 +120,7 @@ final class CollectionParser {
         }
         Expression key = context.expressions.parse();
         return switch (key) {
-            case GetAttribute get when startsWithName(get) -> throw failAmbiguousKey(get);
+            case GetAttribute get when startsWithName(get) && !context.inProviderMap -> throw failAmbiguousKey(get);
             case GetIndex get when startsWithName(get) -> throw failAmbiguousKey(get);
             default -> key;
         };

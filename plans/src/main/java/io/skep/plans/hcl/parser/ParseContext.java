@@ -28,6 +28,13 @@ final class ParseContext {
     final ForParser forExpressions;
     final TemplateParser templates;
     final BodyParser bodies;
+
+    /** Whether the value being parsed is a module call's {@code providers}, whose keys are names such as {@code aws.west}. */
+    boolean inProviderMap;
+
+    /** The type of the innermost block, or empty at the top level. */
+    String blockType = "";
+
     private int depth;
 
     private ParseContext(TokenStream tokens, SyntaxErrors reporter) {

@@ -45,6 +45,13 @@ public final class ConfigValues {
             }
             return schema.unset();
         }
+        // A dynamic block yields a list, also for a block that can appear only once.
+        if (schema.is(Trait.BLOCK) && schema.shape() == Shape.OBJECT && value instanceof Items(var blocks)) {
+            if (blocks.size() > 1) {
+                throw new UserError("There can be only one \"" + path + "\" block.");
+            }
+            return convert(schema, ValueSchema.part(value, "0"), path);
+        }
         Optional<? extends Value> converted = switch (schema.shape()) {
             case STRING -> Conversions.toText(value);
             case NUMBER -> Conversions.toNumber(value);
@@ -122,8 +129,13 @@ public final class ConfigValues {
      * @param paths each as its keys from the top; an empty one ignores everything
      */
     public static Value ignoring(ValueSchema schema, Value config, Value prior, List<List<String>> paths) {
+        return paths.isEmpty() ? config : configurable(schema, restoring(schema, config, prior, paths));
+    }
+
+    /** Returns a value with the prior one at each path. A path through a block or list element that is new has no effect. */
+    public static Value restoring(ValueSchema schema, Value config, Value prior, List<List<String>> paths) {
         if (paths.contains(List.of())) {
-            return configurable(schema, prior);
+            return prior;
         }
         if (paths.isEmpty() || schema.shape() == Shape.SET) {
             return config;
@@ -137,12 +149,14 @@ public final class ConfigValues {
             }
             return result.entries().isEmpty() && config instanceof Nothing ? config : result;
         }
-        return schema.map(config, (key, inner, part) -> ignoringPart(inner, key, part, prior, paths));
+        List<String> existing = schema.keys(prior);
+        return schema.map(
+                config, (key, inner, part) -> existing.contains(key) ? ignoringPart(inner, key, part, prior, paths) : part);
     }
 
     private static Value ignoringPart(
             ValueSchema schema, String key, Value part, Value priorParent, List<List<String>> paths) {
-        return ignoring(
+        return restoring(
                 schema,
                 part,
                 ValueSchema.part(priorParent, key),

@@ -1,5 +1,7 @@
 package io.skep.plans.provider.object;
 
+import io.skep.plans.text.value.Value.Numeric;
+import java.util.Comparator;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.provider.protocol.ValueSchema;
@@ -44,6 +46,17 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
             view.put(name, expose(attribute, ValueSchema.part(object, name), hidden, derived));
         });
         return new Entries(view);
+    }
+
+    /** Like {@link #of}, but a set with an unknown member is unknown: neither its size nor its order is certain. */
+    public Entries forExpressions(Value planned) {
+        return of(withUnknownSets(schema, planned));
+    }
+
+    private static Value withUnknownSets(ValueSchema schema, Value value) {
+        return schema.shape() == Shape.SET && OpaqueValues.containsUnknown(value)
+                ? OpaqueValues.UNKNOWN
+                : schema.map(value, (_, inner, part) -> withUnknownSets(inner, part));
     }
 
     /** Returns the attributes that are set, for a plan to print. */
@@ -135,7 +148,11 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
         if (!(value instanceof Items)) {
             return value instanceof Entries ? Entries.of(mapped) : value;
         }
-        Items items = new Items(List.copyOf(mapped.values()));
+        List<Value> elements = new ArrayList<>(mapped.values());
+        if (schema.shape() == Shape.SET && elements.stream().allMatch(Numeric.class::isInstance)) {
+            elements.sort(Comparator.comparing(element -> ((Numeric) element).number()));
+        }
+        Items items = new Items(elements);
         return schema.shape() == Shape.SET
                         && schema.elements().getFirst().shape() == Shape.STRING
                         && items.items().stream().allMatch(Text.class::isInstance)

@@ -31,6 +31,10 @@ public interface ProviderClient {
             return new Reply(value, "", List.of(), false, List.of(), List.of());
         }
 
+        public Reply withValue(Value other) {
+            return new Reply(other, privateData, replacePaths, legacy, errors, warnings);
+        }
+
         /** Returns this reply, or throws its errors. */
         public Reply orThrow() throws RemoteException {
             if (!errors.isEmpty()) {

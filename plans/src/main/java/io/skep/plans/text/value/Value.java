@@ -1,5 +1,6 @@
 package io.skep.plans.text.value;
 
+import java.util.regex.Pattern;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
@@ -226,6 +227,14 @@ public sealed interface Value {
 
     /** An output of a resource. {@code resource} is the resource's address, such as {@code host.worker["charlie"]}. */
     record Origin(String resource, String output) implements Comparable<Origin> {
+        private static final Pattern MODULE_PREFIX =
+                Pattern.compile("^(?:module\\.[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?\\.)+");
+
+        /** Returns whether this is an attribute of a data source or of a provider's resource. */
+        public boolean isFromProvider() {
+            return MODULE_PREFIX.matcher(resource).replaceFirst("").matches("(data\\.|[\\w-]+_).*");
+        }
+
         @Override
         public int compareTo(Origin other) {
             int byResource = resource.compareTo(other.resource);

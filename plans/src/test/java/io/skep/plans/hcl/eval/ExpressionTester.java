@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Evaluates expressions for tests and prints the results in HCL syntax. */
-final class ExpressionTester {
+public final class ExpressionTester {
 
     private final Scope scope;
     private final Functions functions;
@@ -27,7 +27,7 @@ final class ExpressionTester {
         this.functions = functions;
     }
 
-    static ExpressionTester withBindings(Map<String, ? extends Value> bindings) {
+    public static ExpressionTester withBindings(Map<String, ? extends Value> bindings) {
         return new ExpressionTester(Scope.ofValues(bindings), Functions.in(Path.of("no-such-folder")));
     }
 
@@ -39,7 +39,7 @@ final class ExpressionTester {
         return withBindings(Map.of());
     }
 
-    Value value(String text) {
+    public Value value(String text) {
         Diagnostics diagnostics = new Diagnostics();
         return evaluate(text, diagnostics).orElseThrow(() -> new AssertionError(text + ": " + diagnostics.list()));
     }

@@ -1,5 +1,7 @@
 package io.skep.plans.core.config.eval;
 
+import java.util.stream.Stream;
+import io.skep.plans.hcl.eval.ReferenceFinder;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.blocks.UnloadedType;
@@ -190,8 +192,10 @@ final class BlockInstances {
             dependencies.addAll(body.dependencies());
             decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
             dependencies.addAll(explicitDependencies);
-            decoded.ifPresent(values -> evaluatedInstances.add(applyLifecycle(
-                    new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE), iteration.scope())));
+            decoded.map(values -> new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE))
+                    .map(instance -> applyLifecycle(instance, iteration.scope()))
+                    .map(instance -> instance.address().is(Kinds.DATA) ? awaiting(instance, explicitDependencies) : instance)
+                    .ifPresent(evaluatedInstances::add);
         }
         return valid ? Optional.of(evaluatedInstances) : Optional.empty();
     }
@@ -244,6 +248,29 @@ final class BlockInstances {
                 .orElse(instance);
     }
 
+    /**
+     * Returns a data source with the dependencies whose changes it awaits: those in {@code depends_on} and those that its block
+     * names. If it has conditions, it awaits all.
+     */
+    private BlockInstance awaiting(BlockInstance data, SortedSet<Address> explicit) {
+        Set<Address> named = references(block.body())
+                .filter(reference -> !reference.names().isEmpty())
+                .map(reference -> Address.of(reference.root(), reference.names().getFirst()).withModule(location.path()))
+                .collect(Collectors.toSet());
+        List<Lifecycle.Trigger> triggers = data.dependencies().stream()
+                .filter(Lifecycle::canAwait)
+                .filter(address -> hasLifecycle() || explicit.contains(address) || named.contains(address.block()))
+                .map(address -> new Lifecycle.Trigger(address, ""))
+                .toList();
+        return data.withLifecycle(data.lifecycle().withTriggers(triggers), new TreeSet<>());
+    }
+
+    private static Stream<ReferenceFinder.Reference> references(Body body) {
+        return Stream.concat(
+                body.attributes().stream().flatMap(attribute -> ReferenceFinder.findAll(attribute.expression()).stream()),
+                body.blocks().stream().flatMap(nested -> references(nested.body())));
+    }
+
     private boolean hasLifecycle() {
         return !block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty();
     }
@@ -258,7 +285,7 @@ final class BlockInstances {
     }
 
     private DecodedBody decode(Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete) {
-        DynamicBlocks dynamic = new DynamicBlocks(evaluation);
+        DynamicBlocks dynamic = new DynamicBlocks(evaluation, type.isFromProvider());
         Body body = dynamic.expand(bodyWithoutLifecycle(), instanceScope);
         complete.compareAndSet(true, dynamic.isComplete());
         return SchemaDecoder.decode(

@@ -1,5 +1,13 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.Variable;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Literal;
+import java.util.stream.Stream;
+import java.util.TreeSet;
 import io.skep.plans.core.config.files.TopologyShapes;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -39,11 +47,14 @@ final class DynamicBlocks {
     private static final int MAX_BLOCKS = 10_000;
 
     private final EvaluationState evaluation;
+    private final boolean mayDefer;
     private final IdentityHashMap<Expression, Scope> scopes = new IdentityHashMap<>(0);
     private boolean complete = true;
 
-    DynamicBlocks(EvaluationState evaluation) {
+    /** If {@code mayDefer}, as for a provider's blocks, their number need not be known before apply. */
+    DynamicBlocks(EvaluationState evaluation, boolean mayDefer) {
         this.evaluation = evaluation;
+        this.mayDefer = mayDefer;
     }
 
     /** Returns the scope of an expression in a generated block, or the fallback scope for any other expression. */
@@ -75,36 +86,99 @@ final class DynamicBlocks {
         List<AttributeSyntax> attributes = new ArrayList<>();
         body.attributes().forEach(attribute -> attributes.add(generated ? copyWithScope(attribute, scope) : attribute));
         List<Block> blocks = new ArrayList<>();
+        Set<String> deferred = new TreeSet<>();
         for (Block block : body.blocks()) {
             if (block.type().equals(TopologyShapes.DYNAMIC)) {
-                blocks.addAll(expandBlock(block, scope));
+                blocks.addAll(expandBlock(block, scope, deferred));
             } else {
                 blocks.add(copyBlock(block, block.type(), block.labels(), expandBody(block.body(), scope, generated)));
             }
         }
+        blocks.removeIf(block -> deferred.contains(block.type()));
+        deferred.forEach(type -> attributes.add(copyWithScope(asAttribute(body, type), scope)));
         return new Body(attributes, blocks, body.range());
     }
 
-    private List<Block> expandBlock(Block dynamic, Scope scope) {
-        Optional<Block> content = findContent(dynamic);
-        Optional<AttributeSyntax> forEach = dynamic.body().attribute("for_each");
+    /** Returns all blocks of one type, written and dynamic, as an attribute whose expression yields the list of them. */
+    private AttributeSyntax asAttribute(Body body, String type) {
+        List<Block> blocks =
+                body.blocks().stream().filter(block -> typeOf(block).equals(type)).toList();
+        SourceRange range = blocks.getFirst().header();
+        List<Expression> lists = blocks.stream().map(this::asList).toList();
+        return new AttributeSyntax(type, range, new FunctionCall("concat", range, lists, false, range), range);
+    }
+
+    private static String typeOf(Block block) {
+        return block.type().equals(TopologyShapes.DYNAMIC) && !block.labels().isEmpty()
+                ? block.labels().getFirst().text()
+                : block.type();
+    }
+
+    private Expression asList(Block block) {
+        SourceRange range = block.header();
+        if (!block.type().equals(TopologyShapes.DYNAMIC)) {
+            return new TupleConstructor(List.of(asObject(block.body())), range);
+        }
+        Optional<Block> content = findContent(block);
+        Optional<AttributeSyntax> forEach = findForEach(block);
         if (content.isEmpty() || forEach.isEmpty()) {
-            if (forEach.isEmpty()) {
-                reportError(
-                        "Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
-            }
+            return new TupleConstructor(List.of(), range);
+        }
+        Expression element = new ObjectConstructor(
+                Stream.of("key", "value")
+                        .map(name -> new ObjectEntry(new Literal.Text(name, range), new Variable(name, range), range))
+                        .toList(),
+                false,
+                range);
+        Expression elements = new ForTuple("key", "value", forEach.get().expression(), element, null, range);
+        return new ForTuple(
+                null, iteratorName(block, typeOf(block)), elements, asObject(content.get().body()), null, range);
+    }
+
+    private Expression asObject(Body body) {
+        Stream<AttributeSyntax> blocks =
+                body.blocks().stream().map(DynamicBlocks::typeOf).distinct().map(type -> asAttribute(body, type));
+        return new ObjectConstructor(
+                Stream.concat(body.attributes().stream(), blocks)
+                        .map(attribute -> new ObjectEntry(
+                                new Literal.Text(attribute.name(), attribute.nameRange()),
+                                attribute.expression(),
+                                attribute.range()))
+                        .toList(),
+                true,
+                body.range());
+    }
+
+    /** Returns the generated blocks. If their number is unknown and may be, adds their type to {@code deferred} instead. */
+    private List<Block> expandBlock(Block dynamic, Scope scope, Set<String> deferred) {
+        Optional<Block> content = findContent(dynamic);
+        Optional<AttributeSyntax> forEach = findForEach(dynamic);
+        if (content.isEmpty() || forEach.isEmpty()) {
             return List.of();
         }
         String type = dynamic.labels().getFirst().text();
+        Optional<Value> collection = evaluation.evaluate(forEach.get().expression(), scope);
+        if (mayDefer && collection.filter(Value.Later.class::isInstance).isPresent()) {
+            deferred.add(type);
+            return List.of();
+        }
         String iterator = iteratorName(dynamic, type);
         List<Block> blocks = new ArrayList<>();
-        evaluateElements(forEach.get(), scope).forEach(element -> {
+        elements(forEach.get().expression(), collection).forEach(element -> {
             Scope elementScope = scope.withValues(Map.of(iterator, element));
             evaluateLabels(dynamic, elementScope)
                     .ifPresent(labels -> blocks.add(copyBlock(
                             dynamic, type, labels, expandBody(content.get().body(), elementScope, true))));
         });
         return blocks;
+    }
+
+    private Optional<AttributeSyntax> findForEach(Block dynamic) {
+        Optional<AttributeSyntax> forEach = dynamic.body().attribute("for_each");
+        if (forEach.isEmpty()) {
+            reportError("Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
+        }
+        return forEach;
     }
 
     private Optional<Block> findContent(Block dynamic) {
@@ -148,9 +222,7 @@ final class DynamicBlocks {
      * Returns the key and value of each element, which the content accesses as {@code mount.key} and {@code
      * mount.value}.
      */
-    private List<Entries> evaluateElements(AttributeSyntax forEach, Scope scope) {
-        Expression expression = forEach.expression();
-        Optional<Value> value = evaluation.evaluate(expression, scope);
+    private List<Entries> elements(Expression expression, Optional<Value> value) {
         if (value.isEmpty()) {
             complete = false;
             return List.of();

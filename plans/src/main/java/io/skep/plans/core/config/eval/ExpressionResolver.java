@@ -95,9 +95,10 @@ public final class ExpressionResolver {
         }
     }
 
-    /** A planned output may be known only in part. */
+    /** A planned output may be unknown, or a collection with unknown parts. */
     private static Optional<Value> known(Value value) {
-        return Optional.of(value).filter(found -> !OpaqueValues.containsUnknown(found));
+        return Optional.of(value)
+                .filter(found -> found instanceof Items || found instanceof Entries || !OpaqueValues.containsUnknown(found));
     }
 
     /** Returns the value with all unknown parts resolved. Sensitive values stay sensitive. */
@@ -161,8 +162,11 @@ public final class ExpressionResolver {
                 .flatMap(parsed -> switch (source.expression()) {
                     case AttributeConversion.CONVERSION ->
                         AttributeConversion.repeat(captured, parsed.range()).map(value -> new Secret(value, source));
+                    // A conversion may reorder a list, so it waits for all elements.
                     case AttributeConversion.LATE_CONVERSION ->
-                        AttributeConversion.finish(captured, parsed.range(), diagnostics);
+                        OpaqueValues.containsUnknown(captured)
+                                ? Optional.of(OpaqueValues.UNKNOWN)
+                                : AttributeConversion.finish(captured, parsed.range(), diagnostics);
                     case TypeConversion.CONVERSION ->
                         convertVariable(captured, evaluator, diagnostics).map(value -> new Secret(value, source));
                     default -> evaluator.evaluate(parsed, Scope.ofValues(captured.entries()), diagnostics);

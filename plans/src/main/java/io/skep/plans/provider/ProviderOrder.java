@@ -1,0 +1,67 @@
+package io.skep.plans.provider;
+
+import io.skep.plans.resource.Address;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import java.util.function.Function;
+import java.util.HashSet;
+import io.skep.plans.resource.Kinds;
+import java.util.List;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import java.util.Set;
+import java.util.SortedSet;
+import io.skep.plans.core.model.StepGraph;
+import java.util.stream.Stream;
+import io.skep.plans.core.model.StepGraph.Node;
+
+/**
+ * Adds the order that Terraform keeps among providers' resources, and that their direct dependencies do not give. A dependency
+ * holds through resources that do not change, and an object is destroyed before what it depended on is updated. The rule gives way
+ * to all earlier edges.
+ */
+public final class ProviderOrder implements OrderRule {
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        for (Node node : graph.steps()) {
+            Address address = node.step().address();
+            if (node.step() instanceof ApplyObject || node.step() instanceof ReadData) {
+                changedDependencies(graph, address, context::dependencies)
+                        .filter(earlier -> !(earlier.step() instanceof DestroyObject))
+                        .forEach(earlier -> graph.orderAllAfter(List.of(node), earlier));
+            }
+        }
+        for (Node node : graph.steps()) {
+            if (node.step() instanceof DestroyObject(Address address)) {
+                List<Node> later = changedDependencies(graph, address, context::storedDependencies)
+                        .filter(step -> step.step() instanceof DestroyObject
+                                || (step.step() instanceof ApplyObject apply && !apply.creates()))
+                        .toList();
+                if (!later.isEmpty()) {
+                    graph.orderAllAfter(later, node);
+                }
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns the steps of the nearest resources of providers that have any, on each path of dependencies. */
+    private static Stream<Node> changedDependencies(
+            StepGraph graph, Address start, Function<Address, SortedSet<Address>> dependencies) {
+        List<Node> steps = new ArrayList<>();
+        Set<Address> seen = new HashSet<>();
+        Deque<Address> queue = new ArrayDeque<>(dependencies.apply(start));
+        while (!queue.isEmpty()) {
+            Address next = queue.remove();
+            if (Kinds.isFromProvider(next.kind()) && seen.add(next)) {
+                steps.addAll(graph.steps(next));
+                if (graph.steps(next).isEmpty()) {
+                    queue.addAll(dependencies.apply(next));
+                }
+            }
+        }
+        return steps.stream();
+    }
+}
