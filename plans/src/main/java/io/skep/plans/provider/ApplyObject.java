@@ -55,7 +55,10 @@ record ApplyObject(
         session.client().validate(session.type(), false, declared).orThrow();
         Value config = ConfigValues.ignoring(schema, declared, prior, ignored);
         Reply again = session.plan(
-                prior, declared, ignored, existing.map(ProviderObject::privateData).orElse(""));
+                prior,
+                declared,
+                ignored,
+                existing.map(ProviderObject::privateData).orElse(""));
         Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), "")
                 .map(path -> "another value for " + path)
                 .or(() -> ProposedValues.forcingReplacement(schema, prior, again).stream()

@@ -9,7 +9,6 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.provider.object.ConfigValues;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProposedValues;
 import io.skep.plans.provider.object.ProviderObject;
@@ -148,10 +147,7 @@ final class ObjectPlanner {
         Entries before = view.of(prior.value());
         Reply update = prior.tainted()
                 ? Reply.of(prior.value())
-                : note(session.plan(
-                        prior.value(),
-                        config, ignoredPaths(),
-                        prior.privateData()));
+                : note(session.plan(prior.value(), config, ignoredPaths(), prior.privateData()));
         List<String> forcing = ProposedValues.forcingReplacement(schema, prior.value(), update);
         Optional<Change.Cause> cause = prior.tainted()
                 ? Optional.of(Change.Cause.TAINTED)
@@ -187,8 +183,7 @@ final class ObjectPlanner {
                             + Command.quote("-replace=" + address) + ".")));
         }
         // The first answer still holds the old object's computed values.
-        Value planned =
-                note(session.planCreate(config, update.privateData())).value();
+        Value planned = note(session.planCreate(config, update.privateData())).value();
         return decision(
                 new Change.Replace(
                         address,

@@ -1,21 +1,21 @@
 package io.skep.plans.provider;
 
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
-import java.util.function.Function;
 import java.util.HashSet;
-import io.skep.plans.resource.Kinds;
 import java.util.List;
-import io.skep.plans.core.model.OrderRule;
-import io.skep.plans.core.model.PlanContext;
 import java.util.Set;
 import java.util.SortedSet;
-import io.skep.plans.core.model.StepGraph;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.skep.plans.core.model.StepGraph.Node;
 
 /**
  * Adds the order that Terraform keeps among providers' resources, and that their direct dependencies do not give. A dependency

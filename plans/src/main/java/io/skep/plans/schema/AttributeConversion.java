@@ -100,8 +100,7 @@ public final class AttributeConversion {
 
     /** A provider's outputs may have any type. skep's own are strings, except for ports. */
     private static boolean mayNeedConversion(Value.Later later) {
-        return later.origins().stream()
-                .anyMatch(origin -> origin.output().equals("port") || origin.isFromProvider());
+        return later.origins().stream().anyMatch(origin -> origin.output().equals("port") || origin.isFromProvider());
     }
 
     private static Value.Source conversionSource(Secret secret, Type type) {

@@ -1,6 +1,5 @@
 package io.skep.cli.components;
 
-import io.skep.plans.provider.ProviderOrder;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
 import io.skep.cli.simulation.RoutingConnections;
@@ -33,6 +32,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hook.HookBlock;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.HooksBeforeUse;
+import io.skep.plans.provider.ProviderOrder;
 import io.skep.plans.provider.ProviderType;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;

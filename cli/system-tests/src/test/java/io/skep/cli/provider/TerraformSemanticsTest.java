@@ -1,15 +1,16 @@
 package io.skep.cli.provider;
 
-import io.skep.cli.components.Components;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.skep.plans.simulated.Fate;
+
+import io.skep.cli.components.Components;
 import io.skep.plans.provider.FakeCloudProvider;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rules of evaluation and order that the comparison with OpenTofu confirms, quickly, with a provider in memory. */
 class TerraformSemanticsTest {
@@ -22,7 +23,8 @@ class TerraformSemanticsTest {
     }
 
     private static String object(String name, String... lines) {
-        return "resource \"fake_object\" \"%1$s\" {\nname = \"%1$s\"\n%2$s\n}\n".formatted(name, String.join("\n", lines));
+        return "resource \"fake_object\" \"%1$s\" {\nname = \"%1$s\"\n%2$s\n}\n"
+                .formatted(name, String.join("\n", lines));
     }
 
     /** Returns the changes in their order. Without an edge, steps start in the order of their addresses. */
@@ -67,7 +69,8 @@ class TerraformSemanticsTest {
         assertThat(project.write(object("a", "value = 2") + readers).run(0, "plan"))
                 .contains("data.fake_object.direct")
                 .doesNotContain("data.fake_object.indirect", "fake_object.b");
-        assertThat(apply(object("a").replace("= \"a\"", "= \"renamed\"") + readers)).contains("create renamed", "create b");
+        assertThat(apply(object("a").replace("= \"a\"", "= \"renamed\"") + readers))
+                .contains("create renamed", "create b");
         project.assertNoChanges();
     }
 
@@ -76,7 +79,8 @@ class TerraformSemanticsTest {
         apply(object("a") + object("b"));
         assertThat(apply(object("a", "value = \"new\"") + object("b", "value = upper(fake_object.a.value)")))
                 .containsExactly("update a", "update b");
-        assertThat(project.write(object("a") + object("b", "value = upper(fake_object.a.target)")).run(1, "plan"))
+        assertThat(project.write(object("a") + object("b", "value = upper(fake_object.a.target)"))
+                        .run(1, "plan"))
                 .contains("fake_object.b", "cannot be evaluated");
     }
 
@@ -101,7 +105,9 @@ class TerraformSemanticsTest {
                   providers = { fake.inner = fake.west }
                 }
                 """);
-        assertThat(FakeCloudProvider.text(provider.lastConfiguration(), "endpoint")).isEqualTo("west");
-        assertThat(project.write("locals { providers = { a.b = 1 } }\n").run(1, "validate")).contains("Ambiguous object key");
+        assertThat(FakeCloudProvider.text(provider.lastConfiguration(), "endpoint"))
+                .isEqualTo("west");
+        assertThat(project.write("locals { providers = { a.b = 1 } }\n").run(1, "validate"))
+                .contains("Ambiguous object key");
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.plans.core.model;
 
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -54,7 +54,14 @@ public record Lifecycle(
 
     public Lifecycle withTriggers(List<Trigger> others) {
         return new Lifecycle(
-                preventDestroy, ignoresAll, ignoredPaths, createBeforeDestroy, others, preconditions, postconditions, location);
+                preventDestroy,
+                ignoresAll,
+                ignoredPaths,
+                createBeforeDestroy,
+                others,
+                preconditions,
+                postconditions,
+                location);
     }
 
     /** Returns whether all changes to a top-level attribute or block are ignored. */

@@ -1,17 +1,16 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.text.value.Value.Entries;
-import java.util.stream.Stream;
-import io.skep.plans.resource.Kinds;
-import io.skep.plans.core.runtime.DeferredValues;
-import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The decisions that one pass of the planner has, and the questions that it leaves open. Not thread-safe. */
 final class Decisions {
@@ -78,9 +78,11 @@ final class Decisions {
         List<Lifecycle.Trigger> awaited = inputs.directives().lifecycle(data).triggers();
         DeferredValues refreshed = DeferredValues.beforeChanges(inputs.resolver(), inputs::outputs);
         return changing.stream()
-                        .anyMatch(address -> !Lifecycle.canAwait(address) || awaited.contains(new Lifecycle.Trigger(address, "")))
+                        .anyMatch(address ->
+                                !Lifecycle.canAwait(address) || awaited.contains(new Lifecycle.Trigger(address, "")))
                 || Stream.concat(Stream.of(data), dependencies.stream().filter(address -> address.is(Kinds.PROVIDER)))
                         .flatMap(address -> inputs.desired(address).stream())
-                        .anyMatch(resource -> !refreshed.resolveKnown(resource.spec()).equals(specs.get(resource.address())));
+                        .anyMatch(resource ->
+                                !refreshed.resolveKnown(resource.spec()).equals(specs.get(resource.address())));
     }
 }

@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.core.config.Directives.Move;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Capabilities.Naming;
@@ -12,6 +11,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,9 +101,12 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private void followCount(StateBuilder builder, List<JournalEntry> entries) {
             Optional<String> first = Optional.of("0");
             for (Address from : state.resources().keySet()) {
-                if (Kinds.isProviderResource(from.kind()) && (from.key().isEmpty() || from.key().equals(first))) {
+                if (Kinds.isProviderResource(from.kind())
+                        && (from.key().isEmpty() || from.key().equals(first))) {
                     Address to = from.keyed(from.key().isEmpty() ? first : Optional.empty());
-                    if (topology.resources().containsKey(to) && builder.resource(from).isPresent() && builder.resource(to).isEmpty()) {
+                    if (topology.resources().containsKey(to)
+                            && builder.resource(from).isPresent()
+                            && builder.resource(to).isEmpty()) {
                         move(builder, entries, from, to);
                     }
                 }

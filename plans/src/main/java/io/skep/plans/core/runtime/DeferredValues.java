@@ -1,11 +1,10 @@
 package io.skep.plans.core.runtime;
 
-import io.skep.plans.text.value.OpaqueValues;
-import java.util.stream.IntStream;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Resolves unknown and secret values, at any depth of nesting. Thread-safe. */
 public final class DeferredValues {
@@ -45,7 +45,10 @@ public final class DeferredValues {
     }
 
     private DeferredValues(
-            ValueResolver resolver, Function<Address, Entries> outputs, Consumer<Value> onReveal, boolean beforeChanges) {
+            ValueResolver resolver,
+            Function<Address, Entries> outputs,
+            Consumer<Value> onReveal,
+            boolean beforeChanges) {
         this.beforeChanges = beforeChanges;
         this.resolver = resolver;
         this.outputs = outputs;

@@ -1,7 +1,5 @@
 package io.skep.plans.hcl.eval;
 
-import io.skep.plans.text.value.Value.Later;
-import java.util.SortedSet;
 import io.skep.plans.hcl.eval.CollectionEvaluator.ObjectBuilder.DuplicateKeys;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.ForObject;
@@ -15,6 +13,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
@@ -23,6 +22,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -197,8 +197,7 @@ final class CollectionEvaluator {
     /** An unknown value without origins comes from a provider's plan. */
     private static boolean waitsForProvider(Value value) {
         SortedSet<Value.Origin> origins = OpaqueValues.origins(List.of(value));
-        return value instanceof Later
-                && (origins.isEmpty() || origins.stream().anyMatch(Value.Origin::isFromProvider));
+        return value instanceof Later && (origins.isEmpty() || origins.stream().anyMatch(Value.Origin::isFromProvider));
     }
 
     private static boolean isTrue(Value condition) {

@@ -151,7 +151,8 @@ public final class ConfigValues {
         }
         List<String> existing = schema.keys(prior);
         return schema.map(
-                config, (key, inner, part) -> existing.contains(key) ? ignoringPart(inner, key, part, prior, paths) : part);
+                config,
+                (key, inner, part) -> existing.contains(key) ? ignoringPart(inner, key, part, prior, paths) : part);
     }
 
     private static Value ignoringPart(

@@ -1,7 +1,5 @@
 package io.skep.plans.provider.object;
 
-import io.skep.plans.text.value.Value.Numeric;
-import java.util.Comparator;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.provider.protocol.ValueSchema;
@@ -13,11 +11,13 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.skep.plans.text.value;
 
-import java.util.regex.Pattern;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.FaultInjectingProxy;
+import io.skep.plans.backends.remote.PostgresServer;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.failure.UserError;

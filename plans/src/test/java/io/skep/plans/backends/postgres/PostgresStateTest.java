@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.FaultInjectingProxy;
+import io.skep.plans.backends.remote.PostgresServer;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;

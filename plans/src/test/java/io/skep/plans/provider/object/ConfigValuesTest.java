@@ -1,14 +1,15 @@
 package io.skep.plans.provider.object;
 
-import org.junit.jupiter.api.Test;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.text.value.Value;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.skep.plans.provider.object.SampleSchema.MACHINE;
 import static io.skep.plans.provider.object.SampleSchema.entries;
 import static io.skep.plans.provider.object.SampleSchema.machine;
 import static io.skep.plans.provider.object.SampleSchema.paths;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.Value;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,8 +57,10 @@ class ConfigValuesTest {
             disk.0 | disk = [] | disk = [{name = 'a'}] | disk = [{name = 'a'}]
             rule | rule = [{name = 'a', id = '1'}] | rule = [] | rule = [{name = 'a'}]
             """)
-    void ignore_changes_takes_the_prior_value_where_there_is_one(String ignored, String prior, String config, String sent) {
-        assertThat(ConfigValues.ignoring(MACHINE, machine(config), machine(prior), paths(ignored))).isEqualTo(machine(sent));
+    void ignore_changes_takes_the_prior_value_where_there_is_one(
+            String ignored, String prior, String config, String sent) {
+        assertThat(ConfigValues.ignoring(MACHINE, machine(config), machine(prior), paths(ignored)))
+                .isEqualTo(machine(sent));
     }
 
     @Test
@@ -65,6 +68,7 @@ class ConfigValuesTest {
         Value prior = machine("id = 'i', disk = [{name = 'a', id = '1'}]");
         Value planned = machine("id = 'i', name = 'default', disk = [{name = 'A', id = unknown}]");
 
-        assertThat(ConfigValues.restoring(MACHINE, planned, prior, paths("name disk"))).isEqualTo(prior);
+        assertThat(ConfigValues.restoring(MACHINE, planned, prior, paths("name disk")))
+                .isEqualTo(prior);
     }
 }

@@ -1,33 +1,34 @@
 package io.skep.plans.provider.object;
 
-import io.skep.plans.resource.Address;
-import io.skep.plans.core.model.Deciding;
-import io.skep.plans.text.value.Value.Entries;
-import java.util.function.Function;
-import java.util.List;
-import io.skep.plans.text.value.Value.Masked;
-import io.skep.plans.text.value.OpaqueValues;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Values;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.skep.plans.provider.object.SampleSchema.MACHINE;
 import static io.skep.plans.provider.object.SampleSchema.entries;
 import static io.skep.plans.provider.object.SampleSchema.machine;
-import static io.skep.plans.provider.object.SampleSchema.paths;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.core.model.Deciding;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Masked;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class ObjectViewTest {
     private static final Value OBJECT = machine("id = 'i', name = 'n', zone = 'z', tags = {a = '1'}");
 
     private static ObjectView view(String... specs) {
-        return new ObjectView(MACHINE, Stream.of(specs).map(SampleSchema::entries).toList());
+        return new ObjectView(
+                MACHINE, Stream.of(specs).map(SampleSchema::entries).toList());
     }
 
     private static List<String> hidden(Entries shown) {
-        return shown.entries().keySet().stream().filter(name -> OpaqueValues.containsSecret(shown.get(name))).toList();
+        return shown.entries().keySet().stream()
+                .filter(name -> OpaqueValues.containsSecret(shown.get(name)))
+                .toList();
     }
 
     @Test
@@ -57,16 +58,20 @@ class ObjectViewTest {
 
     @Test
     void marks_literals_of_sensitive_attributes() {
-        Value marked = ObjectView.markSensitive(MACHINE, entries("name = 'n', password = 'p', token = 't', disk = {key = 'k'}"));
+        Value marked = ObjectView.markSensitive(
+                MACHINE, entries("name = 'n', password = 'p', token = 't', disk = {key = 'k'}"));
 
         assertThat(hidden((Entries) marked)).containsExactly("disk", "password", "token");
     }
 
     @Test
     void expressions_get_sets_in_order_dynamic_values_without_their_type_and_null_for_the_rest() {
-        Entries values = view("").of(machine("names = ['b', 'a'], ports = [443, 80], extra = {type = 'number', value = 1}"));
+        Entries values =
+                view("").of(machine("names = ['b', 'a'], ports = [443, 80], extra = {type = 'number', value = 1}"));
 
-        assertThat(values.entries()).containsAllEntriesOf(entries("names = toset(['a', 'b']), ports = [80, 443], extra = 1, name = null").entries());
+        assertThat(values.entries())
+                .containsAllEntriesOf(entries("names = toset(['a', 'b']), ports = [80, 443], extra = 1, name = null")
+                        .entries());
     }
 
     @Test
@@ -74,7 +79,9 @@ class ObjectViewTest {
         Value planned = machine("names = ['a', unknown], tags = {a = '1', b = unknown}");
 
         assertThat(OpaqueValues.texts(view("").shown(planned).get("names"))).containsExactly("a");
-        assertThat(view("").forExpressions(planned).entries()).containsAllEntriesOf(entries("names = unknown, tags = {a = '1', b = unknown}").entries());
+        assertThat(view("").forExpressions(planned).entries())
+                .containsAllEntriesOf(entries("names = unknown, tags = {a = '1', b = unknown}")
+                        .entries());
     }
 
     @Test
@@ -94,7 +101,10 @@ class ObjectViewTest {
         Function<String, String> digest = object.andThen(
                 stored -> ((Masked) stored.toOutputs(view(""), Entries.NONE).get(Deciding.OBJECT)).digest());
 
-        assertThat(ProviderObject.in(object.apply("id = 'i'").toOutputs(view(""), Entries.NONE))).contains(object.apply("id = 'i'"));
-        assertThat(digest.apply("boot = {id = '1'}")).isEqualTo(digest.apply("boot = {id = '2'}")).isNotEqualTo(digest.apply("boot = {name = '1'}"));
+        assertThat(ProviderObject.in(object.apply("id = 'i'").toOutputs(view(""), Entries.NONE)))
+                .contains(object.apply("id = 'i'"));
+        assertThat(digest.apply("boot = {id = '1'}"))
+                .isEqualTo(digest.apply("boot = {id = '2'}"))
+                .isNotEqualTo(digest.apply("boot = {name = '1'}"));
     }
 }

@@ -1,16 +1,16 @@
 package io.skep.plans.provider.object;
 
-import java.util.List;
-import java.util.Optional;
-import io.skep.plans.provider.protocol.ProviderClient.Reply;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.skep.plans.text.value.Value;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.skep.plans.provider.object.SampleSchema.MACHINE;
-import static io.skep.plans.provider.object.SampleSchema.entries;
 import static io.skep.plans.provider.object.SampleSchema.machine;
 import static io.skep.plans.provider.object.SampleSchema.paths;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.text.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,8 +27,11 @@ class ProposedValuesTest {
             a computed object stays | nic = {id = '1'} | name = null | nic = {id = '1'}
             an object that was set goes | nic = {id = '1', name = 'a'} | name = null | name = null
             """)
-    void proposes_the_configuration_with_prior_computed_values(String rule, String prior, String config, String proposed) {
-        assertThat(ProposedValues.propose(MACHINE, machine(prior), machine(config))).as(rule).isEqualTo(machine(proposed));
+    void proposes_the_configuration_with_prior_computed_values(
+            String rule, String prior, String config, String proposed) {
+        assertThat(ProposedValues.propose(MACHINE, machine(prior), machine(config)))
+                .as(rule)
+                .isEqualTo(machine(proposed));
     }
 
     @Test
@@ -36,9 +39,11 @@ class ProposedValuesTest {
         Value config = machine("zone = 'z', disk = [{name = 'a'}]");
         Value assumed = ProposedValues.assume(MACHINE, config);
 
-        assertThat(assumed).isEqualTo(machine("id = unknown, nic = unknown, zone = 'z', disk = [{name = 'a', id = unknown}]"));
+        assertThat(assumed)
+                .isEqualTo(machine("id = unknown, nic = unknown, zone = 'z', disk = [{name = 'a', id = unknown}]"));
         assertThat(ProposedValues.withoutUnknown(MACHINE, assumed)).isEqualTo(config);
-        assertThat(ProposedValues.withoutUnknown(MACHINE, machine("rule = unknown"))).isEqualTo(machine("rule = []"));
+        assertThat(ProposedValues.withoutUnknown(MACHINE, machine("rule = unknown")))
+                .isEqualTo(machine("rule = []"));
     }
 
     @ParameterizedTest
@@ -55,7 +60,8 @@ class ProposedValuesTest {
             disk = [{id = unknown, name = 'a'}] | disk = [{id = '1', name = 'b'}] | disk[0].name
             """)
     void only_a_known_value_can_deviate(String planned, String actual, String path) {
-        assertThat(ProposedValues.deviation(MACHINE, machine(planned), machine(actual), "")).isEqualTo(Optional.ofNullable(path));
+        assertThat(ProposedValues.deviation(MACHINE, machine(planned), machine(actual), ""))
+                .isEqualTo(Optional.ofNullable(path));
     }
 
     @ParameterizedTest
@@ -68,9 +74,11 @@ class ProposedValuesTest {
             disk = [{name = 'a'}] | disk = unknown | disk.0.name | disk[0].name
             rule = [{name = 'a'}] | rule = [{name = 'b'}] | rule.0.name | rule
             """)
-    void a_listed_path_forces_replacement_if_it_differs_or_is_write_only(String prior, String planned, String listed, String forcing) {
+    void a_listed_path_forces_replacement_if_it_differs_or_is_write_only(
+            String prior, String planned, String listed, String forcing) {
         Reply reply = new Reply(machine(planned), "", paths(listed), false, List.of(), List.of());
 
-        assertThat(ProposedValues.forcingReplacement(MACHINE, machine(prior), reply)).isEqualTo(Stream.ofNullable(forcing).toList());
+        assertThat(ProposedValues.forcingReplacement(MACHINE, machine(prior), reply))
+                .isEqualTo(Stream.ofNullable(forcing).toList());
     }
 }

@@ -1,18 +1,19 @@
 package io.skep.plans.provider.object;
 
 import io.skep.plans.hcl.eval.ExpressionTester;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.provider.protocol.ValueSchema.Shape;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Nothing;
+import io.skep.plans.text.value.Value.Secret;
+import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
-import io.skep.plans.text.value.Value.Nothing;
-import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value.Secret;
-import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import java.util.stream.Stream;
-import io.skep.plans.provider.protocol.ValueSchema.Trait;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.provider.protocol.ValueSchema;
-import io.skep.plans.text.value.Values;
+
 /** The schema of a machine with every form of attribute and block, and a short way to write its values. */
 final class SampleSchema {
     private static final ValueSchema TEXT = ValueSchema.of(Shape.STRING);
@@ -30,7 +31,10 @@ final class SampleSchema {
                     Map.entry("token", TEXT.with(Trait.OPTIONAL, Trait.WRITE_ONLY)),
                     Map.entry("tags", ValueSchema.of(Shape.MAP, TEXT).with(Trait.OPTIONAL)),
                     Map.entry("names", ValueSchema.of(Shape.SET, TEXT).with(Trait.OPTIONAL)),
-                    Map.entry("ports", ValueSchema.of(Shape.SET, ValueSchema.of(Shape.NUMBER)).with(Trait.OPTIONAL)),
+                    Map.entry(
+                            "ports",
+                            ValueSchema.of(Shape.SET, ValueSchema.of(Shape.NUMBER))
+                                    .with(Trait.OPTIONAL)),
                     Map.entry("extra", ValueSchema.of(Shape.DYNAMIC).with(Trait.OPTIONAL)),
                     Map.entry("disk", ValueSchema.of(Shape.LIST, PART).with(Trait.BLOCK, Trait.NESTED)),
                     Map.entry("rule", ValueSchema.of(Shape.SET, PART).with(Trait.BLOCK, Trait.NESTED)),
@@ -54,11 +58,15 @@ final class SampleSchema {
     }
 
     private static Value conforming(ValueSchema schema, Value value) {
-        return value instanceof Nothing ? schema.unset() : schema.map(value, (_, inner, part) -> conforming(inner, part));
+        return value instanceof Nothing
+                ? schema.unset()
+                : schema.map(value, (_, inner, part) -> conforming(inner, part));
     }
 
     /** Splits paths such as {@code disk.0.name tags.team}. A star is the whole object. */
     static List<List<String>> paths(String text) {
-        return Stream.of(text.split(" ")).map(path -> path.equals("*") ? List.<String>of() : List.of(path.split("\\."))).toList();
+        return Stream.of(text.split(" "))
+                .map(path -> path.equals("*") ? List.<String>of() : List.of(path.split("\\.")))
+                .toList();
     }
 }

@@ -1,7 +1,5 @@
 package io.skep.plans.core.config.eval;
 
-import java.util.stream.Stream;
-import io.skep.plans.hcl.eval.ReferenceFinder;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.blocks.UnloadedType;
@@ -10,6 +8,7 @@ import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.ReferenceFinder;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.resource.Address;
@@ -34,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A top-level block and its instances. The instances are evaluated lazily, on first use. */
 final class BlockInstances {
@@ -194,7 +194,8 @@ final class BlockInstances {
             dependencies.addAll(explicitDependencies);
             decoded.map(values -> new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE))
                     .map(instance -> applyLifecycle(instance, iteration.scope()))
-                    .map(instance -> instance.address().is(Kinds.DATA) ? awaiting(instance, explicitDependencies) : instance)
+                    .map(instance ->
+                            instance.address().is(Kinds.DATA) ? awaiting(instance, explicitDependencies) : instance)
                     .ifPresent(evaluatedInstances::add);
         }
         return valid ? Optional.of(evaluatedInstances) : Optional.empty();
@@ -255,7 +256,8 @@ final class BlockInstances {
     private BlockInstance awaiting(BlockInstance data, SortedSet<Address> explicit) {
         Set<Address> named = references(block.body())
                 .filter(reference -> !reference.names().isEmpty())
-                .map(reference -> Address.of(reference.root(), reference.names().getFirst()).withModule(location.path()))
+                .map(reference -> Address.of(reference.root(), reference.names().getFirst())
+                        .withModule(location.path()))
                 .collect(Collectors.toSet());
         List<Lifecycle.Trigger> triggers = data.dependencies().stream()
                 .filter(Lifecycle::canAwait)
@@ -267,7 +269,8 @@ final class BlockInstances {
 
     private static Stream<ReferenceFinder.Reference> references(Body body) {
         return Stream.concat(
-                body.attributes().stream().flatMap(attribute -> ReferenceFinder.findAll(attribute.expression()).stream()),
+                body.attributes().stream()
+                        .flatMap(attribute -> ReferenceFinder.findAll(attribute.expression()).stream()),
                 body.blocks().stream().flatMap(nested -> references(nested.body())));
     }
 

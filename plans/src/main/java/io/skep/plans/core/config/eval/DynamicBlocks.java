@@ -1,13 +1,5 @@
 package io.skep.plans.core.config.eval;
 
-import io.skep.plans.hcl.syntax.Expression.ForTuple;
-import io.skep.plans.hcl.syntax.Expression.Variable;
-import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
-import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
-import io.skep.plans.hcl.syntax.Expression.FunctionCall;
-import io.skep.plans.hcl.syntax.Literal;
-import java.util.stream.Stream;
-import java.util.TreeSet;
 import io.skep.plans.core.config.files.TopologyShapes;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -16,9 +8,15 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.ForTuple;
+import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
+import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Expression.Parentheses;
 import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
+import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Label;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
@@ -34,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Expands blocks of the form {@code dynamic "mount" { for_each = ... content { ... } }}, like HCL's dynamic block
@@ -101,8 +101,9 @@ final class DynamicBlocks {
 
     /** Returns all blocks of one type, written and dynamic, as an attribute whose expression yields the list of them. */
     private AttributeSyntax asAttribute(Body body, String type) {
-        List<Block> blocks =
-                body.blocks().stream().filter(block -> typeOf(block).equals(type)).toList();
+        List<Block> blocks = body.blocks().stream()
+                .filter(block -> typeOf(block).equals(type))
+                .toList();
         SourceRange range = blocks.getFirst().header();
         List<Expression> lists = blocks.stream().map(this::asList).toList();
         return new AttributeSyntax(type, range, new FunctionCall("concat", range, lists, false, range), range);
@@ -132,7 +133,12 @@ final class DynamicBlocks {
                 range);
         Expression elements = new ForTuple("key", "value", forEach.get().expression(), element, null, range);
         return new ForTuple(
-                null, iteratorName(block, typeOf(block)), elements, asObject(content.get().body()), null, range);
+                null,
+                iteratorName(block, typeOf(block)),
+                elements,
+                asObject(content.get().body()),
+                null,
+                range);
     }
 
     private Expression asObject(Body body) {

@@ -98,7 +98,8 @@ public final class ExpressionResolver {
     /** A planned output may be unknown, or a collection with unknown parts. */
     private static Optional<Value> known(Value value) {
         return Optional.of(value)
-                .filter(found -> found instanceof Items || found instanceof Entries || !OpaqueValues.containsUnknown(found));
+                .filter(found ->
+                        found instanceof Items || found instanceof Entries || !OpaqueValues.containsUnknown(found));
     }
 
     /** Returns the value with all unknown parts resolved. Sensitive values stay sensitive. */

@@ -1,6 +1,5 @@
-package io.skep.plans.backends.postgres;
+package io.skep.plans.backends.remote;
 
-import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs the system's PostgreSQL server in a temporary directory, on a free local port. */
-final class PostgresServer {
-    static final String PASSWORD = "correct horse battery";
+public final class PostgresServer {
+    public static final String PASSWORD = "correct horse battery";
 
     private final Path directory;
     private final Process process;
@@ -23,7 +22,7 @@ final class PostgresServer {
         this.port = port;
     }
 
-    static PostgresServer start() throws IOException, InterruptedException {
+    public static PostgresServer start() throws IOException, InterruptedException {
         Path binDirectory = findBinDirectory();
         Path directory = Path.of(TestProcesses.run(asServerUser("mktemp", "-d")).strip());
         Path password = directory.resolve("password");
@@ -58,11 +57,11 @@ final class PostgresServer {
         return new PostgresServer(directory, process, port);
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    void stop() throws InterruptedException, IOException {
+    public void stop() throws InterruptedException, IOException {
         // The process may be a wrapper such as runuser, so signal its descendants to stop the server itself.
         process.descendants().forEach(ProcessHandle::destroy);
         TestProcesses.stop(process);
