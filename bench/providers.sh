@@ -9,6 +9,7 @@ cd "$home"
 skep=${SKEP:-$home/skep}
 tofu=$home/target/providers/bin/tofu
 runs=${RUNS:-5}
+[ $# -gt 0 ] || set -- 100 1000
 ready_providers random local aws
 ready_opentofu
 work=$(mktemp -d)
@@ -47,7 +48,7 @@ END
 
 echo "| Resources | skep | OpenTofu | Ratio |"
 echo "|--:|--:|--:|--:|"
-for size in ${*:-100 1000}; do
+for size in "$@"; do
     ours=$work/skep-$size theirs=$work/tofu-$size
     mkdir "$ours" "$theirs"
     topology "$size" | tee "$theirs/main.tf" >"$ours/main.hcl"

@@ -66,6 +66,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The entry point of the swarm module. Provides its resource types, the topology blocks that declare them, and the
@@ -81,9 +82,15 @@ public final class SwarmTypes {
      * @param engineChecks returns the steps that verify a node's engine after a reboot
      */
     public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup) {
+        return resources(engineChecks, builderSetup, _ -> false);
+    }
+
+    /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
+    public static List<ResourceType> resources(
+            Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes()),
-                new NodeType(engineChecks),
+                new NodeType(engineChecks, deletesMachines),
                 new LegacyType(),
                 new ConfigNetworkType(),
                 new NetworkType(),

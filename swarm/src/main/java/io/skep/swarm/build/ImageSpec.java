@@ -93,7 +93,11 @@ record ImageSpec(
 
     /** Returns the digest of a context as the spec holds it. */
     static String shortDigest(BuildContext files) throws IOException {
-        return files.digest().substring(0, 2 * TAG_LENGTH);
+        return shorten(files.digest());
+    }
+
+    static String shorten(String contextDigest) {
+        return contextDigest.substring(0, 2 * TAG_LENGTH);
     }
 
     /**

@@ -394,7 +394,8 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         static PinnedContext read(ReadContext context, ImageSpec spec, ImageOutputs built, String subject)
                 throws IOException, InterruptedException {
             BuildContext files = spec.files(context.directory());
-            String digest = ImageSpec.shortDigest(files);
+            String digest =
+                    ImageSpec.shorten(files.digest(context.dataDirectory().resolve("build-digests")));
             List<Diagnostic> warnings = new ArrayList<>();
             Optional<String> feature = files.buildKitFeature(ImageSpec.keys(spec.rawArgs()));
             if (feature.isPresent() && !digest.equals(built.contextDigest())) {
@@ -406,8 +407,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                         subject + " uses " + feature.get()
                                 + ", which Docker's legacy builder ignored. It is built again."));
             }
-            List<String> repositories = files.versionControlDirectories();
-            if (!digest.equals(built.contextDigest()) && !repositories.isEmpty()) {
+            List<String> repositories =
+                    digest.equals(built.contextDigest()) ? List.of() : files.versionControlDirectories();
+            if (!repositories.isEmpty()) {
                 warnings.add(Diagnostic.warning(
                                 "Build context includes " + repositories.getFirst(),
                                 "The context of " + subject + " includes " + String.join(", ", repositories)

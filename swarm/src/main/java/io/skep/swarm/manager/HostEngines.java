@@ -19,7 +19,9 @@ public final class HostEngines {
     /** Returns a read-only client for the engine. */
     public static EngineReader reader(ReadContext context, Address address)
             throws RemoteException, InterruptedException {
-        return new EngineReader(address.label(), context.connectReadOnly(address.host()));
+        return context instanceof ApplyContext
+                ? new EngineReader(address.label(), context.connectReadOnly(address.host()))
+                : new RefreshEngineReader(context, address);
     }
 
     public static String dataRoot(ReadContext context, Address address) throws RemoteException, InterruptedException {

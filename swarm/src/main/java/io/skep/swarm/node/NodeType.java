@@ -23,6 +23,7 @@ import io.skep.plans.hook.RunHook;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
@@ -33,6 +34,7 @@ import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
+import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
@@ -63,6 +65,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
@@ -119,6 +122,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     };
 
     private final Function<Address, List<Step>> engineChecks;
+    private final Predicate<String> deletesMachines;
 
     /**
      * Creates the type.
@@ -126,7 +130,13 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      * @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them
      */
     public NodeType(Function<Address, List<Step>> engineChecks) {
+        this(engineChecks, _ -> false);
+    }
+
+    /** Creates the type, given the names of the drivers that delete a host's machine with the host. */
+    public NodeType(Function<Address, List<Step>> engineChecks, Predicate<String> deletesMachines) {
         this.engineChecks = engineChecks;
+        this.deletesMachines = deletesMachines;
     }
 
     /**
@@ -257,9 +267,50 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
+        if (deletesEveryMachine(context)) {
+            // No task could move anywhere. The managers still hand over one by one, so a killed run leaves a working
+            // swarm.
+            return NodeSpec.of(delete.before()).isManager()
+                    ? List.of(
+                            new DemoteNode(delete.address(), DemoteNode.SWARM_DELETED),
+                            new LeaveSwarm(delete.address(), DemoteNode.SWARM_DELETED))
+                    : List.of();
+        }
         return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                 ? List.of(new RemoveBrokenJoin(delete.address()))
                 : removalSteps(delete.address(), delete.before(), context);
+    }
+
+    /** Returns whether the plan destroys a working swarm together with the machines of all its nodes, and runs no hook. */
+    private boolean deletesEveryMachine(PlanContext context) {
+        if (!(context.change(Cluster.ADDRESS) instanceof Change.Delete
+                        && context.observed(Cluster.ADDRESS) instanceof Observed.Present)
+                || !Hooks.of(context).specs().isEmpty()) {
+            return false;
+        }
+        return context.once(
+                        Teardown.class,
+                        () -> new Teardown(SwarmOutputs.of(context.storedOutputs(Cluster.ADDRESS))
+                                        .initializedOn()
+                                        .filter(first -> context.change(first.node()) instanceof Change.Delete node
+                                                && NodeSpec.of(node.before()).isManager())
+                                        .isPresent()
+                                && context.addresses(Kinds.NODE).stream()
+                                        .allMatch(node -> !context.isPending(node)
+                                                && context.observed(node) instanceof Observed.Present
+                                                && isDeleted(context, node.host()))))
+                .deletesEveryMachine();
+    }
+
+    private record Teardown(boolean deletesEveryMachine) {}
+
+    private boolean isDeleted(PlanContext context, Address host) {
+        return context.change(host) instanceof Change.Delete delete
+                ? HostOutputs.of(delete.before())
+                        .driver()
+                        .filter(deletesMachines)
+                        .isPresent()
+                : context.change(host) instanceof Change.Forget && context.observed(host) instanceof Observed.Absent;
     }
 
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {

@@ -104,6 +104,7 @@ public final class SwarmPreflight {
         TreeSet<Address> drained = new TreeSet<>();
         steps(DrainForUpgrade.class).forEach(step -> drained.add(step.address()));
         steps(DrainNode.class).forEach(step -> drained.add(step.address()));
+        steps(LeaveSwarm.class).forEach(step -> drained.add(step.address()));
         if (drained.isEmpty()) {
             return List.of();
         }

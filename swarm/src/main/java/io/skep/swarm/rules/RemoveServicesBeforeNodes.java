@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
@@ -19,10 +20,12 @@ import io.skep.swarm.network.RemoveNetwork;
 import io.skep.swarm.network.RestoreIngress;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.LeaveSwarm;
 import io.skep.swarm.rules.Ordering.StepRange;
 import io.skep.swarm.secret.RemoveContent;
 import io.skep.swarm.secret.RemoveDeposedContent;
 import io.skep.swarm.service.RemoveService;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.RemoveVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +39,14 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> lastLeaves = graph.steps().stream()
+                .filter(node -> node.step() instanceof LeaveSwarm leave
+                        && leave.swarmFate().equals(DemoteNode.SWARM_DELETED))
+                .toList();
+        if (!lastLeaves.isEmpty()) {
+            orderDeletion(graph, context, lastLeaves);
+            return List.of();
+        }
         Set<Address> leaving = Ordering.leavingNodes(graph);
         List<StepRange> nodes = Ordering.removals(graph, leaving::contains);
         for (Node node : graph.steps()) {
@@ -52,6 +63,45 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
                     Ordering.removals(graph, managers::contains));
         }
         return List.of();
+    }
+
+    /**
+     * Ends a swarm whose machines are all deleted. Only what may have data elsewhere is removed first. The other objects and the
+     * workers end with the swarm, and stay in the state until then.
+     */
+    private static void orderDeletion(StepGraph graph, PlanContext context, List<Node> lastLeaves) {
+        List<Node> nodeSteps = graph.steps().stream()
+                .filter(node -> node.step().address().is(Kinds.NODE))
+                .toList();
+        List<Node> providerSteps = graph.steps().stream()
+                .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
+                .toList();
+        List<Node> ending = new ArrayList<>(nodeSteps.stream()
+                .filter(node -> node.step() instanceof StateOnlyStep)
+                .toList());
+        for (Node node : graph.steps()) {
+            if (removesFromSwarm(node.step())
+                    && mayHaveDataElsewhere(context, node.step().address())) {
+                graph.orderAllAfter(nodeSteps, node);
+                graph.orderAllAfter(providerSteps, node);
+            } else if (removesFromSwarm(node.step())) {
+                ending.add(node);
+            }
+        }
+        lastLeaves.forEach(leave -> graph.orderAllAfter(ending, leave));
+        orderDissolution(graph, context, List.of());
+    }
+
+    /** skep cannot tell what is behind a path on a host, so every mount counts that a task can write to. */
+    private static boolean mayHaveDataElsewhere(PlanContext context, Address address) {
+        return address.is(Kinds.VOLUME)
+                || (address.is(Kinds.SERVICE)
+                        && context.change(address) instanceof Change.Delete delete
+                        && ServiceSpec.of(delete.before()).mounts().stream()
+                                .anyMatch(mount -> !mount.type().equals("tmpfs")
+                                        && (!mount.readOnly()
+                                                || mount.type().equals("volume")
+                                                || mount.isClusterVolume())));
     }
 
     private static boolean removesFromSwarm(Step step) {

@@ -7,10 +7,12 @@ import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.host.HostType;
 import io.skep.drivers.provider.CloudInitType;
+import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.rules.DataPathPortWarning;
 import io.skep.drivers.rules.DeclaredJumpHosts;
 import io.skep.drivers.rules.DeclaredVms;
 import io.skep.drivers.rules.DistinctHosts;
+import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.remote.BackendType;
@@ -103,7 +105,8 @@ public record Components(
         types.add(new CloudInitType());
         types.add(new HostType(NodeIdentity::isStoredNode));
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node)), InstallBuildx::before));
+        types.addAll(SwarmTypes.resources(
+                node -> List.of(new CheckContainerStart(node)), InstallBuildx::before, Components::deletesMachines));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
 
@@ -176,6 +179,14 @@ public record Components(
     /** Returns the registry credentials stored on this machine. */
     public CredentialStore credentials(Map<String, String> environment) {
         return DockerConfig.of(environment);
+    }
+
+    /** A plugin of Docker Machine may only adopt its machine, and a provider's VM may stay in the topology. */
+    private static boolean deletesMachines(String driver) {
+        return !driver.equals("machine")
+                && !driver.equals(VmReference.DRIVER)
+                && Drivers.schemas().names().contains(driver)
+                && !Drivers.named(driver).adopts();
     }
 
     private static HostConnections createConnections(Path dataDirectory, Pace clock) {

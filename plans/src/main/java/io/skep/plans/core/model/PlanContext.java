@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 
 /** Gives resource types and order rules a read-only view of the whole plan while they plan their steps. */
 public interface PlanContext {
@@ -24,8 +25,18 @@ public interface PlanContext {
         return Optional.empty();
     }
 
+    /** Computes a fact about the whole plan once, although thousands of resources may ask for it. */
+    default <T extends Record> T once(Class<T> type, Supplier<T> fact) {
+        return fact.get();
+    }
+
     /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
+
+    /** Returns the outputs that the state holds for a resource. */
+    default Entries storedOutputs(Address address) {
+        return Entries.NONE;
+    }
 
     /** Returns what a resource depends on in the topology. */
     default SortedSet<Address> dependencies(Address address) {

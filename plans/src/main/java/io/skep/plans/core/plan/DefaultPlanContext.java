@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The {@link PlanContext} that resource types and order rules receive. It holds the specs of the desired resources and
@@ -30,6 +32,7 @@ final class DefaultPlanContext implements PlanContext {
     private final SortedSet<Address> addresses;
     private final List<Record> surveys;
     private final Decisions decisions;
+    private final RefreshCache facts = new RefreshCache();
     /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
 
@@ -119,6 +122,16 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public List<Step> decidedSteps(Address address) {
         return decisions.steps(address);
+    }
+
+    @Override
+    public Entries storedOutputs(Address address) {
+        return inputs.stored(address).map(ResourceState::outputs).orElse(Entries.NONE);
+    }
+
+    @Override
+    public <T extends Record> T once(Class<T> type, Supplier<T> fact) {
+        return facts.computeIfAbsent(type, fact);
     }
 
     @Override

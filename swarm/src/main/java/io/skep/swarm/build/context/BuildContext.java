@@ -6,16 +6,20 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -26,8 +30,10 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  *
  * @param overridesIgnoreFile whether the Dockerfile has an ignore file of its own
  * @param paths the included files, links and directories, relative to the root and sorted
+ * @param stamp a hash of their names, inodes, sizes and times; empty if one is so new that it could change again without a trace
  */
-public record BuildContext(Path root, Path dockerfile, boolean overridesIgnoreFile, List<Path> paths) {
+public record BuildContext(
+        Path root, Path dockerfile, boolean overridesIgnoreFile, List<Path> paths, Optional<String> stamp) {
     /** The name of the Dockerfile in a packed context. */
     public static final String PACKED_DOCKERFILE = "Dockerfile";
 
@@ -63,9 +69,10 @@ public record BuildContext(Path root, Path dockerfile, boolean overridesIgnoreFi
         try {
             String patterns =
                     Files.exists(ignoreFile) ? new String(Files.readAllBytes(ignoreFile), StandardCharsets.UTF_8) : "";
-            List<Path> paths = new ArrayList<>();
-            list(root, Path.of(""), DockerIgnore.parse(ignoreFile.toString(), patterns), paths);
-            return new BuildContext(root, file, Files.exists(ownIgnoreFile), List.copyOf(paths));
+            Walk walk = new Walk(DockerIgnore.parse(ignoreFile.toString(), patterns));
+            walk.stamp(file.toString(), statusOf(file.toRealPath()));
+            walk.add(root, Path.of(""), "");
+            return new BuildContext(root, file, Files.exists(ownIgnoreFile), List.copyOf(walk.paths), walk.stamp());
         } catch (AccessDeniedException e) {
             throw unreadable(e);
         }
@@ -75,28 +82,106 @@ public record BuildContext(Path root, Path dockerfile, boolean overridesIgnoreFi
         return new IOException("permission to read " + cause.getFile() + " is denied", cause);
     }
 
-    private static void list(Path root, Path directory, DockerIgnore ignore, List<Path> paths) throws IOException {
-        List<Path> names;
-        try (Stream<Path> children = Files.list(root.resolve(directory))) {
-            names = children.map(Path::getFileName)
-                    .sorted(Comparator.comparing(FileNames::textOf).thenComparing(FileNames::bytesOf))
-                    .toList();
+    private static Map<String, Object> statusOf(Path file) throws IOException {
+        return Files.readAttributes(file, "unix:mode,ino,size,ctime,lastModifiedTime", LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Walks a context with one system call for each file. */
+    private static final class Walk {
+        private static final int TYPE_BITS = 0170000;
+        private static final int DIRECTORY = 0040000;
+        private static final int FILE = 0100000;
+        private static final int LINK = 0120000;
+
+        /** Some file systems keep times in steps of two seconds. */
+        private final long settledBefore = System.currentTimeMillis() - 2000;
+
+        private final DockerIgnore ignore;
+        private final List<Path> paths = new ArrayList<>();
+        private final StringBuilder stamps = new StringBuilder();
+        private boolean settled = true;
+
+        private record Child(Path file, Path name, String text, String bytes) {}
+
+        Walk(DockerIgnore ignore) {
+            this.ignore = ignore;
         }
-        for (Path name : names) {
-            Path path = directory.resolve(name);
-            BasicFileAttributes attributes = attributesOf(root.resolve(path));
-            if (attributes.isOther() || name.toString().equals(DATA_DIRECTORY)) {
-                continue;
+
+        void add(Path directory, Path relative, String prefix) throws IOException {
+            List<Child> children = new ArrayList<>();
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                for (Path file : files) {
+                    Path name = file.getFileName();
+                    String bytes = FileNames.bytesOf(name);
+                    children.add(new Child(file, name, FileNames.textOf(bytes), bytes));
+                }
             }
-            String text = FileNames.textOf(path);
-            boolean included = !ignore.excludes(text);
-            if (included) {
-                paths.add(path);
-            }
-            if (attributes.isDirectory() && (included || ignore.mayIncludeInside(text))) {
-                list(root, path, ignore, paths);
+            children.sort(Comparator.comparing(Child::text).thenComparing(Child::bytes));
+            for (Child child : children) {
+                Map<String, Object> status = statusOf(child.file());
+                int type = (Integer) Objects.requireNonNull(status.get("mode")) & TYPE_BITS;
+                if ((type != DIRECTORY && type != FILE && type != LINK)
+                        || child.text().equals(DATA_DIRECTORY)) {
+                    continue;
+                }
+                String text = prefix + child.text();
+                boolean included = !ignore.excludes(text);
+                if (included) {
+                    paths.add(relative.resolve(child.name()));
+                    stamp(prefix + child.bytes(), status);
+                }
+                if (type == DIRECTORY && (included || ignore.mayIncludeInside(text))) {
+                    add(child.file(), relative.resolve(child.name()), text + "/");
+                }
             }
         }
+
+        void stamp(String name, Map<String, Object> status) {
+            int mode = (Integer) Objects.requireNonNull(status.get("mode"));
+            stamps.append(name).append('\0').append(mode);
+            // A directory's times move with what it holds, included or not.
+            if ((mode & TYPE_BITS) != DIRECTORY) {
+                FileTime changed = (FileTime) Objects.requireNonNull(status.get("ctime"));
+                settled &= changed.toMillis() < settledBefore;
+                stamps.append(' ')
+                        .append(status.get("ino"))
+                        .append(' ')
+                        .append(status.get("size"))
+                        .append(' ')
+                        .append(changed.to(TimeUnit.NANOSECONDS))
+                        .append(' ')
+                        .append(((FileTime) Objects.requireNonNull(status.get("lastModifiedTime")))
+                                .to(TimeUnit.NANOSECONDS));
+            }
+            stamps.append('\0');
+        }
+
+        Optional<String> stamp() {
+            return settled ? Optional.of(Sha256.hex(stamps.toString())) : Optional.empty();
+        }
+    }
+
+    /**
+     * Returns {@link #digest}, without reading any file if the directory remembers it for the same {@link #stamp}. A build never
+     * relies on this: it reads the files, and fails if they are not what the plan says.
+     */
+    public String digest(Path memoDirectory) throws IOException {
+        if (stamp.isEmpty()) {
+            return digest();
+        }
+        Path memo = memoDirectory.resolve(Sha256.hex(root + "\0" + dockerfile));
+        String remembered = Files.isReadable(memo) ? Files.readString(memo, StandardCharsets.ISO_8859_1) : "";
+        if (remembered.matches(stamp.get() + " \\p{XDigit}{64}")) {
+            return remembered.substring(stamp.get().length() + 1);
+        }
+        String digest = digest();
+        try {
+            Files.createDirectories(memoDirectory);
+            Files.writeString(memo, stamp.get() + " " + digest);
+        } catch (IOException _) {
+            // A plan works in a directory that it cannot write to. The next one reads the files again.
+        }
+        return digest;
     }
 
     /** Returns the included directories of version control systems, which change although the source does not. */

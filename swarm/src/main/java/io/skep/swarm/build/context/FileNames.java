@@ -29,7 +29,11 @@ public final class FileNames {
     /** Returns the bytes of a path, each as one character. */
     static String bytesOf(Path path) {
         String text = path.toString();
-        if (text.chars().allMatch(character -> character < 0x80 && character != '?')) {
+        int plain = 0;
+        while (plain < text.length() && text.charAt(plain) < 0x80 && text.charAt(plain) != '?') {
+            plain++;
+        }
+        if (plain == text.length()) {
             return text;
         }
         String escaped = Path.of("/").resolve(path).toUri().getRawPath();
@@ -41,7 +45,11 @@ public final class FileNames {
 
     /** Returns a path as UTF-8 text, with a replacement character for each invalid byte. */
     static String textOf(Path path) {
-        return new String(bytesOf(path).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return textOf(bytesOf(path));
+    }
+
+    static String textOf(String bytes) {
+        return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     static boolean isUtf8(Path path) {

@@ -212,6 +212,30 @@ class BuildContextTest {
                 .isEqualTo(Optional.ofNullable(feature));
     }
 
+    @Test
+    void remembers_a_digest_until_a_file_changes_even_with_the_same_size_and_time(@TempDir Path memos)
+            throws Exception {
+        write("Dockerfile", "FROM scratch");
+        Path file = write("a", "1");
+        FileTime written = Files.getLastModifiedTime(file);
+        BuildContext settled = settledContext();
+        String first = settled.digest(memos);
+        assertThat(first).isEqualTo(digest());
+
+        Files.setLastModifiedTime(write("a", "2"), written);
+
+        assertThat(settled.digest(memos)).as("the old stamp reads no file").isEqualTo(first);
+        assertThat(BuildContext.read(directory, "Dockerfile").digest(memos)).isEqualTo(digest());
+        assertThat(settledContext().digest(memos)).isEqualTo(digest()).isNotEqualTo(first);
+    }
+
+    private BuildContext settledContext() throws IOException, InterruptedException {
+        while (BuildContext.read(directory, "Dockerfile").stamp().isEmpty()) {
+            Thread.sleep(100);
+        }
+        return BuildContext.read(directory, "Dockerfile");
+    }
+
     private List<TarArchiveEntry> packed() throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         BuildContext.read(directory, "Dockerfile").pack(packed);

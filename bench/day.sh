@@ -1,0 +1,73 @@
+#!/usr/bin/env bash
+# day.sh [HOSTS [MANAGERS]]: everyday work on lab hosts with engines, beside the plain commands for it: a change of one service,
+# and a teardown. With three or more managers, it also times a teardown with a dead manager, and status without a quorum.
+# shellcheck source=bench/lab.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
+hosts=${1:-3}
+managers=${2:-1}
+name=day-$$
+
+mkdir "$work/hosts"
+cat >"$work/hosts/main.hcl" <<END
+skep { name = "$name" }
+variable "release" { default = "1" }
+host "p" {
+  count = $hosts
+  name  = "p\${count.index}"
+  driver "lab" { with_engine = true }
+  engine { preload = ["$image"] }
+  swarm { role = count.index < $managers ? "manager" : "worker" }
+}
+swarm {}
+network "front" {}
+service "web" {
+  image         = "web:1"
+  resolve_image = "never"
+  args          = ["sh", "-c", "trap 'exit 0' TERM; sleep 1000 & wait"]
+  env           = { RELEASE = var.release }
+  replicas      = 3
+  endpoint_mode = "dnsrr"
+  networks      = [network.front]
+}
+END
+
+run() { "$skep" -chdir="$work/hosts" "$@"; }
+
+machines() { docker ps -aq --filter "name=$name-${1:-}"; }
+
+delete_machines() {
+    machines | xargs docker rm -fv
+    docker network ls -q --filter "name=$name" | xargs -r docker network rm
+}
+
+failing_status() { ! run status; }
+
+# row WORK OURS THEIRS
+row() { awk -v work="$1" -v ours="$2" -v theirs="$3" 'BEGIN { printf "| %s | %.1f | %.1f | %.2f |\n", work, ours, theirs, ours / theirs }'; }
+
+echo "| Work on $hosts hosts | skep | Baseline | Ratio |"
+echo "|---|--:|--:|--:|"
+quietly run apply -auto-approve
+change=$(seconds run apply -auto-approve -var release=2)
+update=$(seconds on p0 docker service update -q --no-resolve-image --env-add RELEASE=3 web)
+row "Change one service" "$change" "$update"
+destroy=$(seconds run destroy -auto-approve)
+
+quietly run apply -auto-approve
+if [ "$managers" -ge 3 ]; then
+    healthy=$(seconds run status)
+    for ((index = 1; index < managers; index++)); do quietly docker kill "$(machines "p$index\$")"; done
+    sleep 20 # until the leader has stepped down
+    leaderless=$(seconds failing_status)
+    row "status without a quorum" "$leaderless" "$healthy"
+    quietly run apply -auto-approve '-target=host.p'
+fi
+delete=$(seconds delete_machines)
+row "Tear down" "$destroy" "$delete"
+
+if [ "$managers" -ge 3 ]; then
+    quietly run apply -auto-approve
+    quietly docker kill "$(machines 'p1$')"
+    destroy=$(seconds run destroy -auto-approve)
+    row "Tear down with a dead manager" "$destroy" "$delete"
+fi
