@@ -40,7 +40,7 @@ public final class CloudIds {
                 update.differences().stream()
                                 .anyMatch(difference ->
                                         difference.path().matches("access\\[\"(ssh_from|open_ports|port)\".*"))
-                        ? Entries.NONE.with(CloudId.FIREWALL_ID.output(), Value.NOTHING)
+                        ? Entries.of(Map.of(CloudId.FIREWALL_ID.output(), Value.NOTHING))
                         : Entries.NONE;
             case Change.Replace replace -> ofNewMachine(change, replace.after(), storedSpec, outputs);
             case Change.Create create ->

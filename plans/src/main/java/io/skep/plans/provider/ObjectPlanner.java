@@ -168,19 +168,7 @@ final class ObjectPlanner {
         }
         Optional<String> host = hostThatDestroysVolume(forcing);
         if (host.isPresent()) {
-            String present = forcing.stream()
-                    .map(ObjectPlanner::attributeOf)
-                    .distinct()
-                    .map(name -> name + " = " + ValuePrinter.summarize(before.get(name)))
-                    .collect(Collectors.joining(", "));
-            return ProviderType.refuse(
-                    question,
-                    "Volume would be destroyed",
-                    "the provider would replace it, and erase its data, because " + String.join(", ", forcing)
-                            + " follows " + host.get(),
-                    List.of(NextStep.manual("Give the volume its present value there (" + present
-                            + "), and fix the host's zone to match. To erase the volume, add "
-                            + Command.quote("-replace=" + address) + ".")));
+            return refuseToDestroyVolume(host.get(), forcing, before);
         }
         // The first answer still holds the old object's computed values.
         Value planned = note(session.planCreate(config, update.privateData())).value();
@@ -195,6 +183,27 @@ final class ObjectPlanner {
                 view,
                 planned,
                 providerSpec);
+    }
+
+    private Decision refuseToDestroyVolume(String host, List<String> forcing, Entries before) {
+        String present = forcing.stream()
+                .map(ObjectPlanner::attributeOf)
+                .distinct()
+                .map(name -> name + " = " + ValuePrinter.summarize(before.get(name)))
+                .collect(Collectors.joining(", "));
+        // After an interrupted replacement, the new machine may well turn out to be in the same zone.
+        boolean hostMayDecide = context.observed(Address.parse(host)) instanceof Observed.Absent
+                && OpaqueValues.containsUnknown(question.spec());
+        return ProviderType.refuse(
+                question,
+                "Volume would be destroyed",
+                "the provider would replace it, and erase its data, because " + String.join(", ", forcing) + " follows "
+                        + host,
+                hostMayDecide
+                        ? List.of(NextStep.skep("apply", "-target=" + host), NextStep.skep("apply"))
+                        : List.of(NextStep.manual("Give the volume its present value there (" + present
+                                + "), and fix the host's zone to match. To erase the volume, add "
+                                + Command.quote("-replace=" + address) + ".")));
     }
 
     /** Returns the host from which a volume takes an attribute that forces its replacement. Only the type's name tells a volume. */
@@ -213,7 +222,7 @@ final class ObjectPlanner {
                 .findFirst();
     }
 
-    private static String attributeOf(String path) {
+    static String attributeOf(String path) {
         return path.split("[.\\[]", 2)[0];
     }
 

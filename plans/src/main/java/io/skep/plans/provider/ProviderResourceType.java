@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.object.ObjectView;
@@ -14,6 +15,7 @@ import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.provider.protocol.ProviderClient.Reply;
 import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.provider.protocol.ValueSchema.Trait;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -102,6 +104,18 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
                 .filter(difference -> !(difference.before() instanceof Nothing
                         && difference.after().equals(Values.text(""))))
                 .toList();
+    }
+
+    @Override
+    public boolean isComputed(ReadContext context, ResourceState stored, String path) {
+        String name = ObjectPlanner.attributeOf(path);
+        return stored.spec().get(name) instanceof Nothing
+                && context.observed(ProviderSession.providerOf(stored.spec())) instanceof Observed.Present provider
+                && ProviderSession.type(context.service(Providers.class), provider.values(), stored.address())
+                        .block()
+                        .part(name)
+                        .filter(attribute -> attribute.is(Trait.COMPUTED))
+                        .isPresent();
     }
 
     private static Entries comparable(Entries outputs) {

@@ -31,7 +31,9 @@ final class Ec2Emulator implements AutoCloseable {
 
     private static final String SIGNATURE = "AWS4-HMAC-SHA256 Credential=test/20260101/" + REGION
             + "/ec2/aws4_request, SignedHeaders=host, Signature=0";
-    private static final Pattern PUBLIC_ADDRESS = Pattern.compile("\\b54\\.214\\.\\d+\\.\\d+");
+
+    /** Moto takes Elastic IPs from the loopback range. */
+    private static final Pattern PUBLIC_ADDRESS = Pattern.compile("\\b(54\\.214|127\\.\\d+)\\.\\d+\\.\\d+");
 
     private record Response(int status, String text) {}
 
@@ -39,6 +41,7 @@ final class Ec2Emulator implements AutoCloseable {
     private final InstanceHosts hosts;
     private final HttpServer proxy;
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
+    private final Map<String, String> instancesByAssociation = new ConcurrentHashMap<>();
     private final AtomicInteger lastAddress = new AtomicInteger(1);
 
     private Ec2Emulator(Moto moto, InstanceHosts hosts, HttpServer proxy) {
@@ -95,6 +98,16 @@ final class Ec2Emulator implements AutoCloseable {
                 "Filter.2.Name=instance-state-name",
                 "Filter.2.Value.1=running");
         return singleText(xml, "instanceId");
+    }
+
+    /** Returns the IDs of the instances that are registered with a load balancer's target group. */
+    List<String> targets(String groupArn) throws IOException, InterruptedException {
+        String request = "Version=2015-12-01&Action=DescribeTargetHealth&TargetGroupArn="
+                + URLEncoder.encode(groupArn, StandardCharsets.UTF_8);
+        return elementTexts(
+                forward(request, SIGNATURE.replace("/ec2/", "/elasticloadbalancing/"))
+                        .text(),
+                "Id");
     }
 
     /** Returns the IDs of all existing resources that a destroy could leak. */
@@ -179,6 +192,19 @@ final class Ec2Emulator implements AutoCloseable {
                         FakeCloudInit.of(new String(userData, StandardCharsets.UTF_8)));
             }
             case "TerminateInstances" -> hosts.remove(singleText(response, "instanceId"));
+            case "AssociateAddress" -> {
+                String instance = parameter(request, "InstanceId");
+                String address = call("DescribeAddresses", "AllocationId.1=" + parameter(request, "AllocationId"));
+                instancesByAssociation.put(singleText(response, "associationId"), instance);
+                hosts.disconnect(instance);
+                hosts.connect(instance, singleText(address, "publicIp"));
+            }
+            case "DisassociateAddress" -> {
+                String instance = instancesByAssociation.remove(parameter(request, "AssociationId"));
+                if (instance != null) {
+                    hosts.disconnect(instance);
+                }
+            }
             default -> {}
         }
     }

@@ -1,6 +1,7 @@
 package io.skep.cli.acceptance;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Provides a real host for each instance of the EC2 emulator: a container with systemd and sshd. Each is attached to
@@ -40,9 +41,27 @@ record InstanceHosts(Lab lab) {
 
     /** Removes the host of an instance, with its disks. */
     void remove(String instance) throws InterruptedException {
-        for (String host : lab.docker("ps", "-aq", "--filter", "label=" + INSTANCE_LABEL + "=" + instance)) {
+        for (String host : containers(instance)) {
             lab.docker("rm", "-fv", host);
         }
+    }
+
+    /** Takes the public address from the host of an instance. */
+    void disconnect(String instance) throws InterruptedException {
+        for (String host : containers(instance)) {
+            lab.docker("network", "disconnect", network("outside"), host);
+        }
+    }
+
+    /** Gives a public address to the host of an instance that has none. */
+    void connect(String instance, String publicAddress) throws InterruptedException {
+        for (String host : containers(instance)) {
+            lab.docker("network", "connect", "--ip", publicAddress, network("outside"), host);
+        }
+    }
+
+    private List<String> containers(String instance) throws InterruptedException {
+        return lab.docker("ps", "-aq", "--filter", "label=" + INSTANCE_LABEL + "=" + instance);
     }
 
     private String topologyLabel() {

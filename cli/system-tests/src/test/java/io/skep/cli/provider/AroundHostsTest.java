@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.components.Components;
 import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.simulated.Fate;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -230,6 +231,17 @@ class AroundHostsTest {
     }
 
     @Test
+    void a_volume_whose_host_is_missing_waits_until_that_exists() throws IOException {
+        project.write(FLEET + DISK.replace(".zone", ".port_id")).apply();
+        project.write(FLEET.replace("a,b,c", "a,b,c,d") + DISK.replace("[\"a\"].zone", "[\"d\"].port_id"));
+
+        assertThat(project.run(1, "plan")).contains("Volume would be destroyed", "-target=host.w[\"d\"]");
+        project.apply("-target=host.w[\"d\"]");
+
+        assertThat(project.run(1, "plan")).contains("its present value").doesNotContain("-target");
+    }
+
+    @Test
     void an_output_that_the_driver_lacks_is_an_error_that_try_catches() throws IOException {
         String host = """
                 host "old" {
@@ -242,6 +254,20 @@ class AroundHostsTest {
                 .contains("\"zone\"", "only if its driver and settings provide it");
         project.write(host + "output \"zone\" { value = try(host.old.zone, \"none\") }")
                 .run(0, "validate");
+    }
+
+    @Test
+    void a_change_in_what_the_provider_computes_is_not_reported_as_drift() throws IOException {
+        project.write(FLEET + DISK + RECORD).apply();
+        cloud.objects().replaceAll((_, object) -> object.with("value", Values.text("attached")));
+
+        assertThat(project.run(0, "plan"))
+                .contains("fake_object.record has changed")
+                .doesNotContain("fake_volume");
+        assertThat(project.run(0, "status"))
+                .contains("fake_object.record was changed")
+                .doesNotContain("fake_volume");
+        assertThat(project.run(0, "plan", "-refresh-only")).contains("fake_volume.data has changed");
     }
 
     private void assertOrder(String... steps) {

@@ -258,7 +258,8 @@ record Ec2SecurityGroups(Ec2Region region) {
     /** Returns the ID of an instance's own group, or an empty text if it is not in that group. */
     static String hostGroupOf(Instance instance) {
         Optional<String> name = Ec2Instances.tagsOf(instance).hostTag().map(Ec2SecurityGroups::hostGroupName);
-        return instance.securityGroups().stream()
+        return instance.networkInterfaces().stream()
+                .flatMap(network -> network.groups().stream())
                 .filter(group -> name.equals(Optional.ofNullable(group.groupName())))
                 .map(GroupIdentifier::groupId)
                 .findFirst()

@@ -3,14 +3,17 @@ package io.skep.drivers.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.contract.Sites;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,9 @@ class WithoutSdkTest {
             assertThat(driver.name()).isEqualTo("aws");
             assertThat(driver.settings().attribute("region")).isPresent();
             assertThat(driver.problems(settings)).hasSize(1);
+            assertThat(driver.cloudIds(settings, "m-1")).containsEntry(CloudId.ZONE, CloudIdSource.NEW);
+            assertThat(driver.cloudIds(settings.with("zones", Values.texts(List.of("a", "b"))), "m-1"))
+                    .containsEntry(CloudId.ZONE, CloudIdSource.fixed("eu-central-1b", "region", "zones"));
             assertThat(driver.moveRestriction()).isPresent();
             assertThat(driver.adopts()).isFalse();
             Sites sites = new Sites(directory, "shop", "lineage-1");

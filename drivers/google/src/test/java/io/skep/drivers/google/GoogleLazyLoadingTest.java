@@ -3,9 +3,11 @@ package io.skep.drivers.google;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.drivers.CloudIdSource;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
@@ -75,6 +77,8 @@ class GoogleLazyLoadingTest {
         assertThat(driver.settings().attribute("zone")).isPresent();
         assertThat(driver.problems(settings)).hasSize(1);
         assertThat(driver.completed(settings, Beside.NOTHING)).isEqualTo(settings);
+        assertThat(driver.cloudIds(settings, "a"))
+                .containsEntry(CloudId.ZONE, CloudIdSource.fixed("europe-west1-b", "zone", "zones"));
         assertThat(driver.moveRestriction()).isPresent();
         assertThat(driver.adopts()).isFalse();
         assertThat(loader.requestedClasses).isEmpty();

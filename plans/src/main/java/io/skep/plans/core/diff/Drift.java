@@ -1,5 +1,6 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Difference;
@@ -38,14 +39,17 @@ public final class Drift {
         return drift;
     }
 
-    /** Like {@link #detect}, without the differences that {@code ignore_changes} leaves to other tools. */
-    public static List<Change> detectUnignored(PlanInputs inputs, SortedSet<Address> selected) {
+    /** Like {@link #detect}, without the differences that {@code ignore_changes} leaves to other tools, and those in what a provider computes. */
+    public static List<Change> detectUnignored(PlanInputs inputs, SortedSet<Address> selected, ReadContext context) {
         List<Change> drift = new ArrayList<>();
         for (Change change : detect(inputs, selected)) {
             if (change instanceof Change.Update(Address address, Entries before, Entries after, var differences)) {
                 Lifecycle lifecycle = inputs.directives().lifecycle(address);
                 List<Difference> unignored = differences.stream()
                         .filter(difference -> !IgnoreChanges.isIgnored(lifecycle, difference))
+                        .filter(difference -> !(inputs.types().of(address) instanceof Deciding type
+                                && type.isComputed(
+                                        context, inputs.stored(address).orElseThrow(), difference.path())))
                         .toList();
                 if (!unignored.isEmpty()) {
                     drift.add(new Change.Update(address, before, after, unignored));

@@ -71,6 +71,11 @@ public interface Deciding {
     /** Answers a question. Called on any thread, after the refresh. Must not change anything. */
     Decision decide(ReadContext context, Question question) throws InterruptedException;
 
+    /** Returns whether the attribute at a path is the other program's to change, because it computes it and the block does not set it. */
+    default boolean isComputed(ReadContext context, ResourceState stored, String path) {
+        return false;
+    }
+
     /** Returns how the object has changed since it was stored. */
     List<Difference> drift(Entries storedOutputs, Entries observedOutputs);
 }

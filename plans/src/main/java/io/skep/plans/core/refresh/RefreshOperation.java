@@ -1,5 +1,6 @@
 package io.skep.plans.core.refresh;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.Drift;
@@ -61,7 +62,7 @@ public final class RefreshOperation {
                 context.resolver(),
                 PlanOptions.of(PlanOptions.Mode.REFRESH_ONLY),
                 directives);
-        return new RefreshResult(
-                refresh.observed(), Drift.detectUnignored(inputs, comparable), refresher.readContext(state, refresh));
+        ReadContext view = refresher.readContext(state, refresh);
+        return new RefreshResult(refresh.observed(), Drift.detectUnignored(inputs, comparable, view), view);
     }
 }

@@ -13,7 +13,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -72,7 +74,7 @@ public final class PlanView {
             Plan plan, ResourceTypes types, SortedMap<String, Value> priorOutputs, AnsiStyle style, PlanDetail detail) {
         PlanView view = new PlanView(plan, types, style, detail);
         List<PlanSection> sections = new ArrayList<>();
-        sections.add(new PlanSection(DRIFT, view.changeView.drift(plan.drift())));
+        sections.add(new PlanSection(DRIFT, view.changeView.drift(relevantDrift(plan))));
         BiConsumer<String, List<Change>> add =
                 (heading, changes) -> sections.add(new PlanSection(heading, view.changeView.planned(changes)));
         types.byHeading(view.nonDestroying()).forEach((group, changes) -> add.accept(group.title(), changes));
@@ -100,9 +102,31 @@ public final class PlanView {
         return plan.isEmpty() && new OutputComparison(plan.lineage()).allEqual(priorOutputs, plan.outputs());
     }
 
+    /**
+     * Leaves out the changes to a provider's object that the plan does not act on, as Terraform does. Many are no one's doing, such
+     * as those that an attachment causes in what it attaches.
+     */
+    private static List<Change> relevantDrift(Plan plan) {
+        if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
+            return plan.drift();
+        }
+        Set<Address> involved = new HashSet<>();
+        for (Change change : plan.changes()) {
+            if (!(change instanceof Change.NoOp)) {
+                involved.add(change.address());
+            }
+        }
+        return plan.drift().stream()
+                .filter(change -> !(change instanceof Change.Update)
+                        || !Kinds.isProviderResource(change.address().kind())
+                        || involved.contains(change.address()))
+                .toList();
+    }
+
     private String write(SortedMap<String, Value> priorOutputs) {
-        if (!plan.drift().isEmpty()) {
-            writeSection(DRIFT, plan.drift(), changeView::drift);
+        List<Change> drift = relevantDrift(plan);
+        if (!drift.isEmpty()) {
+            writeSection(DRIFT, drift, changeView::drift);
         }
         if (plan.isEmpty()) {
             out.append(style.bold(style.green(NO_CHANGES))).append('\n');
