@@ -268,14 +268,12 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         if (deletesEveryMachine(context)) {
-            // No task could move anywhere. The managers still hand over one by one, so a killed run leaves a working
-            // swarm.
-            return NodeSpec.of(delete.before()).isManager()
-                    ? List.of(
-                            new DemoteNode(delete.address(), DemoteNode.SWARM_DELETED),
-                            new LeaveSwarm(delete.address(), DemoteNode.SWARM_DELETED))
-                    : List.of();
-        }
+// No task could move anywhere. Every node still leaves, so that an apply can follow a killed destroy.
+Address node = delete.address();
+return NodeSpec.of(delete.before()).isManager()
+ ? List.of(new DemoteNode(node, DemoteNode.SWARM_DELETED), new LeaveSwarm(node, DemoteNode.SWARM_DELETED), new RemoveNode(node))
+ : List.of(new LeaveSwarm(node, DemoteNode.SWARM_DELETED));
+}
         return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                 ? List.of(new RemoveBrokenJoin(delete.address()))
                 : removalSteps(delete.address(), delete.before(), context);

@@ -39,14 +39,10 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        List<Node> lastLeaves = graph.steps().stream()
-                .filter(node -> node.step() instanceof LeaveSwarm leave
-                        && leave.swarmFate().equals(DemoteNode.SWARM_DELETED))
-                .toList();
-        if (!lastLeaves.isEmpty()) {
-            orderDeletion(graph, context, lastLeaves);
-            return List.of();
-        }
+if (graph.steps().stream().anyMatch(node -> node.step() instanceof DemoteNode demotion && demotion.swarmFate().equals(DemoteNode.SWARM_DELETED))) {
+orderDeletion(graph, context);
+return List.of();
+}
         Set<Address> leaving = Ordering.leavingNodes(graph);
         List<StepRange> nodes = Ordering.removals(graph, leaving::contains);
         for (Node node : graph.steps()) {
@@ -66,19 +62,18 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
     }
 
     /**
-     * Ends a swarm whose machines are all deleted. Only what may have data elsewhere is removed first. The other objects and the
-     * workers end with the swarm, and stay in the state until then.
+     * Ends a swarm whose machines are all deleted. Only what may have data elsewhere is removed first. The other objects end with
+     * the last manager, and stay in the state until then. The workers then leave all at once.
      */
-    private static void orderDeletion(StepGraph graph, PlanContext context, List<Node> lastLeaves) {
+    private static void orderDeletion(StepGraph graph, PlanContext context) {
         List<Node> nodeSteps = graph.steps().stream()
                 .filter(node -> node.step().address().is(Kinds.NODE))
                 .toList();
         List<Node> providerSteps = graph.steps().stream()
                 .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
                 .toList();
-        List<Node> ending = new ArrayList<>(nodeSteps.stream()
-                .filter(node -> node.step() instanceof StateOnlyStep)
-                .toList());
+Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
+List<Node> ending = new ArrayList<>(nodeSteps.stream().filter(node -> !managers.contains(node.step().address())).toList());
         for (Node node : graph.steps()) {
             if (removesFromSwarm(node.step())
                     && mayHaveDataElsewhere(context, node.step().address())) {
@@ -88,7 +83,7 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
                 ending.add(node);
             }
         }
-        lastLeaves.forEach(leave -> graph.orderAllAfter(ending, leave));
+        Ordering.removals(graph, managers::contains).forEach(manager -> graph.orderAllAfter(ending, manager.last()));
         orderDissolution(graph, context, List.of());
     }
 

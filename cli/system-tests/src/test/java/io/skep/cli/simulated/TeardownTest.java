@@ -30,14 +30,12 @@ class TeardownTest {
 
         String output = fleet.runSuccessfully("destroy", "-auto-approve");
 
-        assertThat(output)
-                .doesNotContain("Drain", "leave the swarm")
-                .containsSubsequence("Remove service db", "End the swarm", "Remove service web");
+assertThat(output).doesNotContain("Drain").containsSubsequence("Remove service db", "Make m leave", "Remove service web").containsSubsequence("Make m leave", "Make w-0 leave");
         assertThat(fleet.world.names()).isEmpty();
     }
 
     @Test
-    void a_node_still_leaves_if_another_host_stays() throws IOException {
+    void a_node_is_drained_if_another_host_stays() throws IOException {
         Fleet fleet = new Fleet(directory, SERVICES);
 
         assertThat(fleet.runSuccessfully("destroy", "-auto-approve", "-target=host.w[1]"))
@@ -46,11 +44,11 @@ class TeardownTest {
     }
 
     @Test
-    void every_node_leaves_if_only_the_swarm_is_destroyed() throws IOException {
+    void every_node_is_drained_if_only_the_swarm_is_destroyed() throws IOException {
         Fleet fleet = new Fleet(directory, SERVICES);
 
         assertThat(fleet.runSuccessfully("destroy", "-auto-approve", "-target=swarm.cluster"))
-                .contains("Make w-0 leave the swarm", "Make w-1 leave the swarm");
+                .contains("Drain w-0", "Drain w-1");
         assertThat(fleet.world.names()).hasSize(3);
     }
 }

@@ -30,7 +30,7 @@ public record DemoteNode(
     /** The plan dissolves the swarm. */
     public static final String SWARM_ENDS = "ends";
 
-    /** The plan dissolves the swarm and deletes all of its machines, so only the last manager has to leave. */
+    /** The plan dissolves the swarm and deletes all of its machines, so no node is drained. */
     public static final String SWARM_DELETED = "deleted";
 
     private static final Duration DEMOTION_TIMEOUT = Duration.ofMinutes(2);

@@ -6,7 +6,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
@@ -16,8 +15,6 @@ import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import io.skep.swarm.service.ServiceType;
@@ -39,19 +36,11 @@ public record LeaveSwarm(
 
     @Override
     public String title() {
-        return swarmFate.equals(DemoteNode.SWARM_DELETED)
-                ? "End the swarm if " + address.label() + " is its last manager"
-                : "Make " + address.label() + " leave the swarm";
+        return "Make " + address.label() + " leave the swarm";
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (swarmFate.equals(DemoteNode.SWARM_DELETED)
-                && Values.textOf(context.outputs(address), "role").equals(Optional.of(NodeSpec.WORKER))
-                // Without a manager in the state, the first manager tells whether the swarm still exists.
-                && !SwarmOutputs.stored(context).initializedOn().equals(Optional.of(host()))) {
-            return Entries.NONE;
-        }
         Optional<Membership> before = Membership.beforeLeaving(context, host());
         if (before.isEmpty() || before.get().isInactive()) {
             return Entries.NONE;
