@@ -97,7 +97,8 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
                                 + " has sensitive values that the state must hold in full, and the state is not encrypted.")
                 .with(
                         NextStep.manual(
-                                "Set SKEP_STATE_PASSPHRASE, or add an encryption block to skep { state { ... } }. To encrypt a state that exists, run `skep state rekey`."));
+                                "Set SKEP_STATE_PASSPHRASE, or add an encryption block to skep { state { ... } }."),
+                        NextStep.skep("state", "rekey"));
     }
 
     static Decision refuseUnencrypted(Question question) {

@@ -268,12 +268,15 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         if (deletesEveryMachine(context)) {
-// No task could move anywhere. Every node still leaves, so that an apply can follow a killed destroy.
-Address node = delete.address();
-return NodeSpec.of(delete.before()).isManager()
- ? List.of(new DemoteNode(node, DemoteNode.SWARM_DELETED), new LeaveSwarm(node, DemoteNode.SWARM_DELETED), new RemoveNode(node))
- : List.of(new LeaveSwarm(node, DemoteNode.SWARM_DELETED));
-}
+            // No task could move anywhere. Every node still leaves, so that an apply can follow a killed destroy.
+            Address node = delete.address();
+            return NodeSpec.of(delete.before()).isManager()
+                    ? List.of(
+                            new DemoteNode(node, DemoteNode.SWARM_DELETED),
+                            new LeaveSwarm(node, DemoteNode.SWARM_DELETED),
+                            new RemoveNode(node))
+                    : List.of(new LeaveSwarm(node, DemoteNode.SWARM_DELETED));
+        }
         return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                 ? List.of(new RemoveBrokenJoin(delete.address()))
                 : removalSteps(delete.address(), delete.before(), context);

@@ -4,7 +4,6 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
@@ -20,7 +19,6 @@ import io.skep.swarm.network.RemoveNetwork;
 import io.skep.swarm.network.RestoreIngress;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.node.membership.DemoteNode;
-import io.skep.swarm.node.membership.LeaveSwarm;
 import io.skep.swarm.rules.Ordering.StepRange;
 import io.skep.swarm.secret.RemoveContent;
 import io.skep.swarm.secret.RemoveDeposedContent;
@@ -39,10 +37,12 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-if (graph.steps().stream().anyMatch(node -> node.step() instanceof DemoteNode demotion && demotion.swarmFate().equals(DemoteNode.SWARM_DELETED))) {
-orderDeletion(graph, context);
-return List.of();
-}
+        if (graph.steps().stream()
+                .anyMatch(node -> node.step() instanceof DemoteNode demotion
+                        && demotion.swarmFate().equals(DemoteNode.SWARM_DELETED))) {
+            orderDeletion(graph, context);
+            return List.of();
+        }
         Set<Address> leaving = Ordering.leavingNodes(graph);
         List<StepRange> nodes = Ordering.removals(graph, leaving::contains);
         for (Node node : graph.steps()) {
@@ -72,8 +72,10 @@ return List.of();
         List<Node> providerSteps = graph.steps().stream()
                 .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
                 .toList();
-Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
-List<Node> ending = new ArrayList<>(nodeSteps.stream().filter(node -> !managers.contains(node.step().address())).toList());
+        Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
+        List<Node> ending = new ArrayList<>(nodeSteps.stream()
+                .filter(node -> !managers.contains(node.step().address()))
+                .toList());
         for (Node node : graph.steps()) {
             if (removesFromSwarm(node.step())
                     && mayHaveDataElsewhere(context, node.step().address())) {

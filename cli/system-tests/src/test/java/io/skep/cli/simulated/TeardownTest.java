@@ -30,7 +30,10 @@ class TeardownTest {
 
         String output = fleet.runSuccessfully("destroy", "-auto-approve");
 
-assertThat(output).doesNotContain("Drain").containsSubsequence("Remove service db", "Make m leave", "Remove service web").containsSubsequence("Make m leave", "Make w-0 leave");
+        assertThat(output)
+                .doesNotContain("Drain")
+                .containsSubsequence("Remove service db", "Make m leave", "Remove service web")
+                .containsSubsequence("Make m leave", "Make w-0 leave");
         assertThat(fleet.world.names()).isEmpty();
     }
 

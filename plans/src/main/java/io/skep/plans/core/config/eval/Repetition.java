@@ -113,7 +113,7 @@ final class Repetition {
             reportError(
                     name + " known only after apply",
                     "The number of instances must be known at plan time, but this value depends on "
-                            + OpaqueValues.describeUnknown(value) + ".",
+                            + OpaqueValues.describeUnknown(value) + ". Use a variable or a local value that does not.",
                     range);
             return false;
         }

@@ -42,7 +42,11 @@ public final class TopologyFiles {
         if (sources.isEmpty() && !diagnostics.hasErrors()) {
             diagnostics.add(Diagnostic.error(
                     "No topology",
-                    "The directory " + fileOrDirectory + " contains no *.hcl file, topology.yaml or topology.json."));
+                    "The directory " + fileOrDirectory + " contains no *.hcl file, topology.yaml or topology.json."
+                            + (list(fileOrDirectory).stream()
+                                            .anyMatch(file -> name(file).endsWith(".tf"))
+                                    ? " skep reads *.tf files only in a module. Rename them to *.hcl, or name their directory in a module block."
+                                    : "")));
         }
         return sources;
     }
