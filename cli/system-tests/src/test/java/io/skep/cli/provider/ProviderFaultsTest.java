@@ -226,7 +226,7 @@ class ProviderFaultsTest {
                 }
                 """);
         assertThat(project.run(1, "apply", "-auto-approve"))
-                .contains("State encryption required", "random_password.db", "skep state rekey");
+                .contains("State encryption required", "random_password.db", "state rekey");
         project.environment.put("SKEP_STATE_PASSPHRASE", "correct horse battery staple");
         project.run(0, "state", "rekey");
         String printed = project.apply();
