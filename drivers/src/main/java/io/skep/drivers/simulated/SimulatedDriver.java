@@ -191,16 +191,15 @@ public final class SimulatedDriver implements Driver, PowerControl {
         Entries settings = machine.image().equals(DEFAULT_IMAGE)
                 ? Entries.NONE
                 : Entries.NONE.with("image", Values.text(machine.image()));
-        Map<CloudId, String> ids = new HashMap<>();
-        for (CloudId id : CloudId.values()) {
-            ids.put(id, idName(id) + (SHARED_IDS.contains(id) ? "" : "-" + machine.number()));
-        }
-        return new Found(
+        Found host = new Found(
                 "simulated-" + machine.number(),
                 !machine.isOff() && (key.isEmpty() || loginKey(site).exists()),
                 Optional.of(endpoint).filter(_ -> !machine.isOff()),
                 Optional.empty(),
-                settings,
-                ids);
+                settings);
+        for (CloudId id : CloudId.values()) {
+            host = host.with(id, idName(id) + (SHARED_IDS.contains(id) ? "" : "-" + machine.number()));
+        }
+        return host;
     }
 }
