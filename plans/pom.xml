@@ -94,6 +94,7 @@
             <configuration>
               <includes>
                 <include>io/skep/plans/fake/**</include>
+                <include>io/skep/plans/provider/FakeCloudProvider*</include>
                 <!-- For the tests of a backend whose client is in another module. -->
                 <include>io/skep/plans/backends/remote/**</include>
                 <include>io/skep/plans/core/store/*Contract*</include>
