@@ -5,6 +5,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -61,6 +62,7 @@ record IdleStep(Step step) implements Step {
     private static Entries hostOutputs() {
         TreeMap<String, Value> outputs = new TreeMap<>();
         Endpoint.OUTPUTS.forEach(name -> outputs.put(name, new Value.Nothing()));
+        CloudId.outputs().forEach(name -> outputs.put(name, Values.text(name + "-3333")));
         outputs.put("address", Values.text("10.0.13.100"));
         outputs.put("private_address", Values.text("10.0.13.100"));
         outputs.put("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + 3333));
