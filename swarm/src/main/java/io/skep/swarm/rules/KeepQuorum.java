@@ -1,5 +1,6 @@
 package io.skep.swarm.rules;
 
+import io.skep.plans.resource.Observed;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
@@ -41,7 +42,7 @@ public final class KeepQuorum implements OrderRule {
                 .toList();
         // Unreachable managers are removed first because they count against the quorum. The sort is stable.
         List<StepRange> removals = Ordering.removals(graph, demotedManagers::contains).stream()
-                .sorted(Comparator.comparing(removal -> PlannedQuorum.isReachable(context, removal.address())))
+                .sorted(Comparator.comparing(removal -> responds(context, removal.address())))
                 .toList();
         Ordering.chain(graph, removals);
         Ordering.chain(graph, additions);
@@ -54,6 +55,11 @@ public final class KeepQuorum implements OrderRule {
                 removals);
         return checkManagerCount(context);
     }
+
+/** The other managers still list a node whose host is stopped or does not answer. */
+private static boolean responds(PlanContext context, Address node) {
+return PlannedQuorum.isReachable(context, node) && !context.observed(node.host()).isStopped() && !(context.observed(node.engine()) instanceof Observed.Unreachable);
+}
 
     private static List<Diagnostic> checkManagerCount(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();

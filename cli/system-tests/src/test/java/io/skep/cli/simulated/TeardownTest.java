@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a destroy skips when it deletes every machine of a swarm, and what it keeps. */
@@ -36,6 +38,24 @@ class TeardownTest {
                 .containsSubsequence("Make m leave", "Make w-0 leave");
         assertThat(fleet.world.names()).isEmpty();
     }
+
+@ParameterizedTest
+@ValueSource(strings = {"m", "n-0", "n-1"})
+void a_stopped_manager_is_demoted_first(String stopped) throws IOException {
+Fleet fleet = new Fleet(directory, SERVICES + """
+                host "n" {
+                  count = 2
+                  driver "simulated" {}
+                  engine { version = "27.5" }
+                  swarm { role = "manager" }
+                }
+                """);
+fleet.runSuccessfully("stop", stopped, "-auto-approve");
+
+fleet.runSuccessfully("destroy", "-auto-approve");
+
+assertThat(fleet.world.names()).isEmpty();
+}
 
     @Test
     void a_node_is_drained_if_another_host_stays() throws IOException {
