@@ -1,12 +1,12 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.resource.Observed;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.DemoteNode;
 import io.skep.swarm.node.membership.UnlockNode;
@@ -56,10 +56,12 @@ public final class KeepQuorum implements OrderRule {
         return checkManagerCount(context);
     }
 
-/** The other managers still list a node whose host is stopped or does not answer. */
-private static boolean responds(PlanContext context, Address node) {
-return PlannedQuorum.isReachable(context, node) && !context.observed(node.host()).isStopped() && !(context.observed(node.engine()) instanceof Observed.Unreachable);
-}
+    /** The other managers still list a node whose host is stopped or does not answer. */
+    private static boolean responds(PlanContext context, Address node) {
+        return PlannedQuorum.isReachable(context, node)
+                && !context.observed(node.host()).isStopped()
+                && !(context.observed(node.engine()) instanceof Observed.Unreachable);
+    }
 
     private static List<Diagnostic> checkManagerCount(PlanContext context) {
         List<Diagnostic> diagnostics = new ArrayList<>();

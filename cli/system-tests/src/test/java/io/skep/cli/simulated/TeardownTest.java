@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a destroy skips when it deletes every machine of a swarm, and what it keeps. */
 class TeardownTest {
@@ -39,10 +39,10 @@ class TeardownTest {
         assertThat(fleet.world.names()).isEmpty();
     }
 
-@ParameterizedTest
-@ValueSource(strings = {"m", "n-0", "n-1"})
-void a_stopped_manager_is_demoted_first(String stopped) throws IOException {
-Fleet fleet = new Fleet(directory, SERVICES + """
+    @ParameterizedTest
+    @ValueSource(strings = {"m", "n-0", "n-1"})
+    void a_stopped_manager_is_demoted_first(String stopped) throws IOException {
+        Fleet fleet = new Fleet(directory, SERVICES + """
                 host "n" {
                   count = 2
                   driver "simulated" {}
@@ -50,12 +50,12 @@ Fleet fleet = new Fleet(directory, SERVICES + """
                   swarm { role = "manager" }
                 }
                 """);
-fleet.runSuccessfully("stop", stopped, "-auto-approve");
+        fleet.runSuccessfully("stop", stopped, "-auto-approve");
 
-fleet.runSuccessfully("destroy", "-auto-approve");
+        fleet.runSuccessfully("destroy", "-auto-approve");
 
-assertThat(fleet.world.names()).isEmpty();
-}
+        assertThat(fleet.world.names()).isEmpty();
+    }
 
     @Test
     void a_node_is_drained_if_another_host_stays() throws IOException {
