@@ -33,11 +33,11 @@ class DnsRecordTest {
             }
 
             host "node" {
-              for_each = { manager = "198.18.43.10", worker = "198.18.43.20" }
+              for_each = { manager = "10.243.43.10", worker = "10.243.43.20" }
               driver "lab" {
                 system      = "debian:trixie"
                 with_engine = true
-                subnet      = "198.18.43.0/24"
+                subnet      = "10.243.43.0/24"
                 address     = each.value
               }
               engine {}
@@ -68,15 +68,15 @@ class DnsRecordTest {
         Process named = startBind(port);
         try {
             skep.succeed("apply", "-auto-approve");
-            assertThat(dig(port)).containsExactly("198.18.43.20");
+            assertThat(dig(port)).containsExactly("10.243.43.20");
 
-            example.edit("198.18.43.20", "198.18.43.21");
+            example.edit("10.243.43.20", "10.243.43.21");
             String applied = skep.succeed("apply", "-auto-approve");
 
             assertThat(applied)
                     .contains("dns_a_record_set.www will be updated in place")
                     .containsSubsequence("Drain worker", "Create host worker", "dns_a_record_set.www: Update");
-            assertThat(dig(port)).containsExactly("198.18.43.21");
+            assertThat(dig(port)).containsExactly("10.243.43.21");
             assertThat(example.lab()
                             .exec(
                                     "manager",
@@ -86,7 +86,7 @@ class DnsRecordTest {
                                     "worker",
                                     "--format",
                                     "{{.Status.State}} {{.Status.Addr}}"))
-                    .containsExactly("ready 198.18.43.21");
+                    .containsExactly("ready 10.243.43.21");
             skep.succeed("plan", "-detailed-exitcode");
 
             skep.succeed("destroy", "-auto-approve");
