@@ -218,8 +218,8 @@ class ProviderHostsTest {
         example.edit("cpu_shares    = 1024", "cpu_shares    = contains([\"m2\", \"w1\"], each.key) ? 2048 : 1024");
         assertThat(applyUnderLoad())
                 .containsSubsequence(
-                        "Drain w1 before", "Update docker_container.host[\"w1\"]",
-                        "Drain m2 before", "Update docker_container.host[\"m2\"]");
+                        "Drain w1 before", "docker_container.host[\"w1\"]: Update",
+                        "Drain m2 before", "docker_container.host[\"m2\"]: Update");
         assertThat(lab.docker("inspect", "--format", "{{.HostConfig.CpuShares}}", NAME + "-m2"))
                 .containsExactly("2048");
     }
