@@ -19,6 +19,7 @@ import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.SwarmType;
+import io.skep.swarm.cluster.Teardown;
 import io.skep.swarm.data.DeclaredVolumeType;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
@@ -53,6 +54,7 @@ import io.skep.swarm.rules.RequireQuorum;
 import io.skep.swarm.rules.SettingsAfterNodes;
 import io.skep.swarm.rules.StartFirstNeedsCapacity;
 import io.skep.swarm.rules.SubnetCapacity;
+import io.skep.swarm.rules.TeardownOrder;
 import io.skep.swarm.rules.TokensAfterJoins;
 import io.skep.swarm.rules.WorkersBeforeServices;
 import io.skep.swarm.secret.ContentKind;
@@ -88,9 +90,10 @@ public final class SwarmTypes {
     /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
     public static List<ResourceType> resources(
             Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
+        Teardown teardown = new Teardown(deletesMachines);
         return List.of(
-                new SwarmType(RecoveryOperations.stepTypes()),
-                new NodeType(engineChecks, deletesMachines),
+                new SwarmType(RecoveryOperations.stepTypes(), teardown),
+                new NodeType(engineChecks, teardown),
                 new LegacyType(),
                 new ConfigNetworkType(),
                 new NetworkType(),
@@ -128,6 +131,7 @@ public final class SwarmTypes {
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
+                new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumesAroundHosts(),
                 new EngineBeforeSwarm(),

@@ -74,11 +74,6 @@ final class LabCommands {
         return docker("network", "rm", id);
     }
 
-    /** Disconnects a container, running or not, from a network. */
-    static ToolCommand disconnect(String network, String container) {
-        return docker("network", "disconnect", "--force", network, container);
-    }
-
     static ToolCommand connect(String network, String container) {
         return docker("network", "connect", network, container);
     }

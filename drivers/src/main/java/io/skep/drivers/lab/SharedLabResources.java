@@ -7,15 +7,14 @@ import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Manages what the lab hosts of one topology share: the network and the SSH key. They are created with the first host
- * and removed just before the last one. The next run can therefore always find them after a kill, either through a
+ * and removed after the last one. The next run can therefore always find them after a kill, either through a
  * remaining host or through the network, which is labeled with the address of the host that created it.
  *
  * <p>There is one instance per topology in the process. The state lock excludes other processes.
@@ -30,9 +29,9 @@ final class SharedLabResources {
     private final DockerCli docker;
     private final Ownership owner;
     private final LoginKey key;
-    // Adding or removing a host takes the read lock. Removing the shared resources takes the write lock.
+    // Adding a host takes the read lock. Removing the shared resources takes the write lock.
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    private final Set<String> idsBeingRemoved = new HashSet<>();
+    private final AtomicInteger removals = new AtomicInteger();
     private boolean keyGenerated;
 
     SharedLabResources(DockerCli docker, Ownership owner, LoginKey key) {
@@ -117,69 +116,34 @@ final class SharedLabResources {
                 .findFirst();
     }
 
-    /** Removes a container. If it is the last one, removes the shared resources first. */
+    /** Removes a container, and then the shared resources if it was the last. */
     void removeHost(String id) throws RemoteException, InterruptedException {
-        lock.readLock().lockInterruptibly();
+        removals.incrementAndGet();
+        boolean last;
         try {
-            if (beginRemovalUnlessLast(id)) {
-                docker.runChecked(LabCommands.remove(id));
-                return;
-            }
+            docker.runChecked(LabCommands.remove(id));
         } finally {
-            endRemoval(id);
-            lock.readLock().unlock();
+            last = removals.decrementAndGet() == 0;
         }
-        removeLastHost(id);
+        if (last) {
+            removeIfUnused();
+        }
     }
 
-    /** Removes the shared resources if no host remains. */
+    /** Removes the shared resources if no host remains. The network goes last, because it is what the next run finds. */
     void removeIfUnused() throws RemoteException, InterruptedException {
         lock.writeLock().lockInterruptibly();
         try {
             if (listHosts().isEmpty()) {
-                removeShared(Optional.empty());
+                key.remove();
+                Optional<LabeledObject> network = findNetworkByName().filter(candidate -> candidate.belongsTo(owner));
+                if (network.isPresent()) {
+                    docker.runChecked(LabCommands.removeNetwork(network.get().id()));
+                }
             }
         } finally {
             lock.writeLock().unlock();
         }
-    }
-
-    private void removeLastHost(String id) throws RemoteException, InterruptedException {
-        lock.writeLock().lockInterruptibly();
-        try {
-            // Another host may have been created while this thread waited for the lock.
-            if (listHosts().stream().allMatch(host -> host.id().equals(id))) {
-                removeShared(Optional.of(id));
-            }
-            docker.runChecked(LabCommands.remove(id));
-        } finally {
-            lock.writeLock().unlock();
-        }
-    }
-
-    private void removeShared(Optional<String> lastContainerId) throws RemoteException, InterruptedException {
-        Optional<LabeledObject> network = findNetworkByName().filter(candidate -> candidate.belongsTo(owner));
-        if (network.isPresent()) {
-            if (lastContainerId.isPresent()) {
-                docker.run(LabCommands.disconnect(network.get().id(), lastContainerId.get()));
-            }
-            docker.runChecked(LabCommands.removeNetwork(network.get().id()));
-        }
-        key.remove();
-    }
-
-    private synchronized boolean beginRemovalUnlessLast(String id) throws RemoteException, InterruptedException {
-        boolean othersRemain = listHosts().stream()
-                .map(LabeledObject::id)
-                .anyMatch(other -> !other.equals(id) && !idsBeingRemoved.contains(other));
-        if (othersRemain) {
-            idsBeingRemoved.add(id);
-        }
-        return othersRemain;
-    }
-
-    private synchronized void endRemoval(String id) {
-        idsBeingRemoved.remove(id);
     }
 
     private List<LabeledObject> listHosts() throws RemoteException, InterruptedException {

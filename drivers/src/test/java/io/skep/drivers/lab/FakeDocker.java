@@ -106,7 +106,6 @@ final class FakeDocker implements DockerCli {
                 containers.values().stream().anyMatch(each -> each.network.equals(args.getLast()))
                         ? failure("has active endpoints")
                         : success("" + networks.remove(args.getLast()));
-            case "disconnect" -> attach(args.getLast(), "");
             case "connect" -> attach(args.getLast(), args.get(2));
             default -> throw new AssertionError("unknown: " + args);
         };

@@ -114,7 +114,6 @@ class LabCommandsTest {
         assertThat(LabCommands.inspectSubnet("n1"))
                 .hasToString("docker network inspect --format '{{range .IPAM.Config}}{{.Subnet}}{{end}}' n1");
         assertThat(LabCommands.connect("n1", "c1")).hasToString("docker network connect n1 c1");
-        assertThat(LabCommands.disconnect("n1", "c1")).hasToString("docker network disconnect --force n1 c1");
         assertThat(LabCommands.removeNetwork("n1")).hasToString("docker network rm n1");
     }
 

@@ -78,7 +78,7 @@ public interface ApplyContext extends ReadContext {
      */
     default <T> T poll(Duration timeout, String failure, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
             throws RemoteException, InterruptedException {
-        Backoff backoff = backoff(timeout, Duration.ofMillis(700));
+        Backoff backoff = backoff(timeout, Duration.ofMillis(700)).startingFaster(3);
         RemoteException lastError;
         do {
             lastError = null;

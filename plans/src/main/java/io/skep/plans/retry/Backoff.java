@@ -14,6 +14,7 @@ public final class Backoff {
     private final Optional<Instant> deadline;
     private Duration delay;
     private int attempt = 1;
+    private int halvings;
 
     Backoff(RetryPolicy policy, InstantSource clock, RetryPolicy.Sleeper sleeper) {
         this.policy = policy;
@@ -21,6 +22,12 @@ public final class Backoff {
         this.sleeper = sleeper;
         this.deadline = policy.timeout().map(timeout -> clock.instant().plus(timeout));
         this.delay = policy.delay();
+    }
+
+    /** Halves the first wait this many times, the second once less, and so on, for conditions that often hold soon. */
+    public Backoff startingFaster(int halvings) {
+        this.halvings = halvings;
+        return this;
     }
 
     /** Returns the number of the current attempt, starting at 1. */
@@ -39,7 +46,7 @@ public final class Backoff {
         if (isExhausted()) {
             return false;
         }
-        sleeper.sleep(delay);
+        sleeper.sleep(delay.dividedBy(1L << Math.max(0, halvings - attempt + 1)));
         delay = delay.multipliedBy(policy.multiplier());
         attempt++;
         return true;

@@ -9,6 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
@@ -23,6 +24,10 @@ import java.util.Optional;
  */
 public record DissolveSwarm(Address address) implements ClusterStep {
 
+    /** Clears the outputs, so that a swarm initialized later is not looked up by this swarm's ID. */
+    static final Entries NO_SWARM = AbandonedSwarm.CLEARED.overlaidWith(Entries.of(
+            Map.of(Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING)));
+
     @Override
     public String title() {
         return "Dissolve the swarm";
@@ -31,9 +36,7 @@ public record DissolveSwarm(Address address) implements ClusterStep {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         dissolve(context);
-        // Clear the outputs, so that a swarm initialized later is not looked up by this swarm's ID.
-        return Entries.of(Map.of(
-                Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING));
+        return NO_SWARM;
     }
 
     private void dissolve(ApplyContext context) throws RemoteException, InterruptedException {

@@ -3,6 +3,7 @@ package io.skep.swarm.cluster;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -16,11 +17,14 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.SwarmView;
+import io.skep.swarm.manager.AbandonedSwarm;
+import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -41,19 +45,23 @@ import tools.jackson.databind.JsonNode;
  * first desired manager. A swarm ends when its last manager leaves, so destroying the resource only cleans up a swarm
  * that was left behind.
  */
-public final class SwarmType implements ResourceType, Importing, Diffing, Rehearsable {
+public final class SwarmType implements ResourceType, Importing, Diffing, Sequencing, Rehearsable {
 
     /**
      * The observed attribute that marks an abandoned swarm: a run was interrupted before the swarm's first node was
-     * stored, and that node is no longer in the topology.
+     * stored, and that node is no longer in the topology. It also marks an {@link AbandonedSwarm}.
      */
     private static final String ABANDONED = "abandoned";
 
+    /** The observed attribute that marks a swarm which is being destroyed but has nodes that are not in the state. */
+    private static final String OTHER_NODES = "other_nodes";
+
     private final Map<String, Class<? extends Step>> operationSteps;
+    private final Teardown teardown;
 
     /** Creates the type without the steps of operations such as recovery, which is sufficient for planning. */
     public SwarmType() {
-        this(Map.of());
+        this(Map.of(), Teardown.NEVER);
     }
 
     /**
@@ -62,7 +70,8 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
      * @param operationSteps the step classes of operations on the whole swarm, such as recovery, by their names in
      *     saved plans
      */
-    public SwarmType(Map<String, Class<? extends Step>> operationSteps) {
+    public SwarmType(Map<String, Class<? extends Step>> operationSteps, Teardown teardown) {
+        this.teardown = teardown;
         this.operationSteps = Map.copyOf(operationSteps);
     }
 
@@ -96,20 +105,38 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
 
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
+        if (AbandonedSwarm.of(target.outputs()).isPresent()) {
+            // None of its settings matter anymore, and nothing needs to be unlocked.
+            Entries values = target.desired().orElse(target.spec()).with(Autolock.SETTING, Value.NOTHING);
+            return new Observed.Present(values.with(ABANDONED, Values.bool(true)), target.outputs());
+        }
         if (Cluster.id(context).isEmpty()) {
             return discover(context, target);
         }
         return switch (Managers.findForRefresh(context)) {
-            case Managers.SearchResult.Reached reached -> {
-                Observed observed = observe(context, target, reached.host(), reached.membership());
-                yield isAbandoned(context, target, reached.host())
-                                && observed instanceof Observed.Present(Entries values, Entries outputs)
-                        ? new Observed.Present(values.with(ABANDONED, Values.bool(true)), outputs)
-                        : observed;
-            }
+            case Managers.SearchResult.Reached reached -> observeStored(context, target, reached);
             case Managers.SearchResult.NoSwarm() -> new Observed.Absent();
             case Managers.SearchResult.Unavailable unavailable -> unavailable.observed();
         };
+    }
+
+    private static Observed observeStored(
+            ReadContext context, RefreshTarget target, Managers.SearchResult.Reached manager)
+            throws InterruptedException {
+        Observed observed = observe(context, target, manager.host(), manager.membership());
+        if (!(observed instanceof Observed.Present(Entries found, Entries outputs))) {
+            return observed;
+        }
+        Entries values =
+                isAbandoned(context, target, manager.host()) ? found.with(ABANDONED, Values.bool(true)) : found;
+        try {
+            boolean otherNodes = target.desired().isEmpty()
+                    && Teardown.hasOtherNodes(
+                            context, Managers.remember(context, manager).engine());
+            return new Observed.Present(otherNodes ? values.with(OTHER_NODES, Values.bool(true)) : values, outputs);
+        } catch (RemoteException e) {
+            return new Observed.Unreachable(ErrorText.of(e));
+        }
     }
 
     private static boolean isAbandoned(ReadContext context, RefreshTarget target, Address manager) {
@@ -220,7 +247,26 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return List.of(new DissolveSwarm(delete.address()));
+        return teardown.abandonsSwarm(context)
+                ? List.of(new AbandonSwarm(delete.address()), new DissolveSwarm(delete.address()))
+                : dissolutionSteps(context);
+    }
+
+    private List<Step> dissolutionSteps(PlanContext context) {
+        List<Step> steps = new ArrayList<>();
+        teardown.survivors(context).forEach(host -> steps.add(new LeaveAbandonedSwarm(Cluster.ADDRESS, host)));
+        steps.add(new DissolveSwarm(Cluster.ADDRESS));
+        return steps;
+    }
+
+    /** An abandoned swarm stays in the state until its hosts are gone. */
+    @Override
+    public boolean isRemovedInTurn(Change.Delete delete, PlanContext context) {
+        return !teardown.abandonsSwarm(context) && !wasAbandoned(context);
+    }
+
+    private static boolean wasAbandoned(PlanContext context) {
+        return AbandonedSwarm.of(context.storedOutputs(Cluster.ADDRESS)).isPresent();
     }
 
     /** Engines are replaced one at a time, so the swarm is lost only if it has a single manager. */
@@ -251,8 +297,8 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
                 // A plan rule rejects a topology without a manager.
                 .orElse(Cluster.ADDRESS);
         List<Step> steps = new ArrayList<>();
-        if (initializedOn.isPresent() && retainedHost.isEmpty()) {
-            steps.add(new DissolveSwarm(address));
+        if (wasAbandoned(context) || (initializedOn.isPresent() && retainedHost.isEmpty())) {
+            steps.addAll(dissolutionSteps(context));
         }
         steps.add(new InitSwarm(
                 address,
@@ -270,7 +316,16 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Rehear
     public Map<String, Class<? extends Step>> stepClasses() {
         Map<String, Class<? extends Step>> stepTypes = new TreeMap<>(operationSteps);
         stepTypes.putAll(Map.of(
-                "InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
+                "InitSwarm",
+                InitSwarm.class,
+                "UpdateSwarm",
+                UpdateSwarm.class,
+                "EndSwarm",
+                DissolveSwarm.class,
+                "AbandonSwarm",
+                AbandonSwarm.class,
+                "LeaveAbandonedSwarm",
+                LeaveAbandonedSwarm.class));
         return stepTypes;
     }
 }

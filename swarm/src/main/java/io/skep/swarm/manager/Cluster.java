@@ -31,7 +31,7 @@ public final class Cluster {
     private Cluster() {}
 
     /** The observed values of the swarm that decide which steps a plan has. */
-    public record ObservedSwarm(boolean autolock, Optional<String> onlyManager, boolean abandoned) {
+    public record ObservedSwarm(boolean autolock, Optional<String> onlyManager, boolean abandoned, boolean otherNodes) {
         private static final SpecReader<ObservedSwarm> READER = SpecReader.of(ObservedSwarm.class);
 
         public static ObservedSwarm of(Entries values) {

@@ -336,6 +336,9 @@ public final class Managers {
     }
 
     private static NavigableSet<Address> candidateHosts(ReadContext context, NavigableSet<Address> stored) {
+        if (AbandonedSwarm.stored(context).isPresent()) {
+            return new TreeSet<>();
+        }
         TreeSet<Address> hosts = new TreeSet<>(stored);
         (hosts.isEmpty() ? SwarmOutputs.stored(context).initializedOn() : restoredOn(context)).ifPresent(hosts::add);
         return hosts;

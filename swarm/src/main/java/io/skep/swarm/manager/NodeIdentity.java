@@ -65,7 +65,8 @@ public record NodeIdentity(String clusterId, String nodeId, boolean isManager) {
         }
     }
 
-    private static Optional<NodeIdentity> read(Address host, ReadOnlyConnection machine)
+    /** Returns the identity in a machine's certificate, or empty if it has none. */
+    public static Optional<NodeIdentity> read(Address host, ReadOnlyConnection machine)
             throws RemoteException, InterruptedException {
         CommandResult output = machine.query(READ_CERTIFICATE);
         if (!output.isSuccess()) {

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.FormerMember;
 import io.skep.swarm.manager.HostEngines;
@@ -45,6 +46,11 @@ final class NodeRefresher {
 
     static Observed refresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Address node = target.address();
+        if (AbandonedSwarm.stored(context)
+                .filter(swarm -> swarm.hosts().contains(node.host()))
+                .isPresent()) {
+            return new Observed.Absent();
+        }
         LocalView localView = readLocalView(context, node);
         Optional<String> storedId = NodeOutputs.of(target.outputs()).nodeId();
         Optional<Managers.SearchResult.Reached> remembered = Managers.remembered(context);

@@ -23,7 +23,6 @@ import io.skep.plans.hook.RunHook;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
@@ -31,10 +30,10 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.NodeImagesType;
+import io.skep.swarm.cluster.Teardown;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.manager.SwarmOutputs;
 import io.skep.swarm.node.drain.ActivateNode;
 import io.skep.swarm.node.drain.CheckUpgraded;
 import io.skep.swarm.node.drain.DrainForUpgrade;
@@ -65,7 +64,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
@@ -122,7 +120,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     };
 
     private final Function<Address, List<Step>> engineChecks;
-    private final Predicate<String> deletesMachines;
+    private final Teardown teardown;
 
     /**
      * Creates the type.
@@ -130,13 +128,13 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      * @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them
      */
     public NodeType(Function<Address, List<Step>> engineChecks) {
-        this(engineChecks, _ -> false);
+        this(engineChecks, Teardown.NEVER);
     }
 
-    /** Creates the type, given the names of the drivers that delete a host's machine with the host. */
-    public NodeType(Function<Address, List<Step>> engineChecks, Predicate<String> deletesMachines) {
+    /** Creates the type, for plans that may abandon the swarm. */
+    public NodeType(Function<Address, List<Step>> engineChecks, Teardown teardown) {
         this.engineChecks = engineChecks;
-        this.deletesMachines = deletesMachines;
+        this.teardown = teardown;
     }
 
     /**
@@ -267,51 +265,12 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        if (deletesEveryMachine(context)) {
-            // No task could move anywhere. Every node still leaves, so that an apply can follow a killed destroy.
-            Address node = delete.address();
-            return NodeSpec.of(delete.before()).isManager()
-                    ? List.of(
-                            new DemoteNode(node, DemoteNode.SWARM_DELETED),
-                            new LeaveSwarm(node, DemoteNode.SWARM_DELETED),
-                            new RemoveNode(node))
-                    : List.of(new LeaveSwarm(node, DemoteNode.SWARM_DELETED));
+        if (teardown.abandonsSwarm(context)) {
+            return List.of();
         }
         return context.observed(delete.address()) instanceof Observed.Absent(String leftovers) && !leftovers.isEmpty()
                 ? List.of(new RemoveBrokenJoin(delete.address()))
                 : removalSteps(delete.address(), delete.before(), context);
-    }
-
-    /** Returns whether the plan destroys a working swarm together with the machines of all its nodes, and runs no hook. */
-    private boolean deletesEveryMachine(PlanContext context) {
-        if (!(context.change(Cluster.ADDRESS) instanceof Change.Delete
-                        && context.observed(Cluster.ADDRESS) instanceof Observed.Present)
-                || !Hooks.of(context).specs().isEmpty()) {
-            return false;
-        }
-        return context.once(
-                        Teardown.class,
-                        () -> new Teardown(SwarmOutputs.of(context.storedOutputs(Cluster.ADDRESS))
-                                        .initializedOn()
-                                        .filter(first -> context.change(first.node()) instanceof Change.Delete node
-                                                && NodeSpec.of(node.before()).isManager())
-                                        .isPresent()
-                                && context.addresses(Kinds.NODE).stream()
-                                        .allMatch(node -> !context.isPending(node)
-                                                && context.observed(node) instanceof Observed.Present
-                                                && isDeleted(context, node.host()))))
-                .deletesEveryMachine();
-    }
-
-    private record Teardown(boolean deletesEveryMachine) {}
-
-    private boolean isDeleted(PlanContext context, Address host) {
-        return context.change(host) instanceof Change.Delete delete
-                ? HostOutputs.of(delete.before())
-                        .driver()
-                        .filter(deletesMachines)
-                        .isPresent()
-                : context.change(host) instanceof Change.Forget && context.observed(host) instanceof Observed.Absent;
     }
 
     private static List<Step> removalSteps(Address address, Entries before, PlanContext context) {

@@ -12,6 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.cluster.AbandonSwarm;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineReader;
@@ -105,7 +106,7 @@ public final class SwarmPreflight {
         steps(DrainForUpgrade.class).forEach(step -> drained.add(step.address()));
         steps(DrainNode.class).forEach(step -> drained.add(step.address()));
         steps(LeaveSwarm.class).forEach(step -> drained.add(step.address()));
-        if (drained.isEmpty()) {
+        if (drained.isEmpty() && steps(AbandonSwarm.class).isEmpty()) {
             return List.of();
         }
         return switch (Managers.find(context)) {

@@ -23,7 +23,6 @@ import io.skep.swarm.rules.Ordering.StepRange;
 import io.skep.swarm.secret.RemoveContent;
 import io.skep.swarm.secret.RemoveDeposedContent;
 import io.skep.swarm.service.RemoveService;
-import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.RemoveVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +36,7 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        if (graph.steps().stream()
-                .anyMatch(node -> node.step() instanceof DemoteNode demotion
-                        && demotion.swarmFate().equals(DemoteNode.SWARM_DELETED))) {
-            orderDeletion(graph, context);
+        if (TeardownOrder.isAbandoned(graph, context)) {
             return List.of();
         }
         Set<Address> leaving = Ordering.leavingNodes(graph);
@@ -61,47 +57,7 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
         return List.of();
     }
 
-    /**
-     * Ends a swarm whose machines are all deleted. Only what may have data elsewhere is removed first. The other objects end with
-     * the last manager, and stay in the state until then. The workers then leave all at once.
-     */
-    private static void orderDeletion(StepGraph graph, PlanContext context) {
-        List<Node> nodeSteps = graph.steps().stream()
-                .filter(node -> node.step().address().is(Kinds.NODE))
-                .toList();
-        List<Node> providerSteps = graph.steps().stream()
-                .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
-                .toList();
-        Set<Address> managers = Ordering.addressesWith(graph, DemoteNode.class);
-        List<Node> ending = new ArrayList<>(nodeSteps.stream()
-                .filter(node -> !managers.contains(node.step().address()))
-                .toList());
-        for (Node node : graph.steps()) {
-            if (removesFromSwarm(node.step())
-                    && mayHaveDataElsewhere(context, node.step().address())) {
-                graph.orderAllAfter(nodeSteps, node);
-                graph.orderAllAfter(providerSteps, node);
-            } else if (removesFromSwarm(node.step())) {
-                ending.add(node);
-            }
-        }
-        Ordering.removals(graph, managers::contains).forEach(manager -> graph.orderAllAfter(ending, manager.last()));
-        orderDissolution(graph, context, List.of());
-    }
-
-    /** skep cannot tell what is behind a path on a host, so every mount counts that a task can write to. */
-    private static boolean mayHaveDataElsewhere(PlanContext context, Address address) {
-        return address.is(Kinds.VOLUME)
-                || (address.is(Kinds.SERVICE)
-                        && context.change(address) instanceof Change.Delete delete
-                        && ServiceSpec.of(delete.before()).mounts().stream()
-                                .anyMatch(mount -> !mount.type().equals("tmpfs")
-                                        && (!mount.readOnly()
-                                                || mount.type().equals("volume")
-                                                || mount.isClusterVolume())));
-    }
-
-    private static boolean removesFromSwarm(Step step) {
+    static boolean removesFromSwarm(Step step) {
         Step unwrapped = step instanceof DeposedStep deposed ? deposed.step() : step;
         return unwrapped instanceof RemoveService
                 || unwrapped instanceof RemoveNetwork

@@ -43,7 +43,8 @@ class KillAtEveryWriteTest {
         "open, 15",
         "network, 10",
         "pinned, 10",
-        "destroy, 50",
+        "destroy, 30",
+        "redestroy, 30",
         "certify, 10",
         "rotate, 10",
         "drain, 10",
@@ -121,7 +122,7 @@ class KillAtEveryWriteTest {
                     case "rebalance" -> new Operation(variant, "", -killPoint, "");
                     default -> new Operation("destroy", "", -killPoint, "");
                 });
-        if (List.of("drain", "activate", "rebalance").contains(variant)) {
+        if (List.of("drain", "activate", "rebalance", "redestroy").contains(variant)) {
             // Repeat the command without a kill. The scenario then ends with an apply, as usual.
             operations.add(operations.getLast().withoutKill());
         }

@@ -2,12 +2,13 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a destroy skips when it deletes every machine of a swarm, and what it keeps. */
 class TeardownTest {
@@ -33,15 +34,19 @@ class TeardownTest {
         String output = fleet.runSuccessfully("destroy", "-auto-approve");
 
         assertThat(output)
-                .doesNotContain("Drain")
-                .containsSubsequence("Remove service db", "Make m leave", "Remove service web")
-                .containsSubsequence("Make m leave", "Make w-0 leave");
+                .doesNotContain("Drain", "Demote", "leave")
+                .containsSubsequence("Remove service db", "End the swarm", "Destroy host", "Remove service web");
         assertThat(fleet.world.names()).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"m", "n-0", "n-1"})
-    void a_stopped_manager_is_demoted_first(String stopped) throws IOException {
+    @CsvSource({
+        "m, -refresh=true",
+        "m, -target=swarm.cluster",
+        "n-0, -target=swarm.cluster",
+        "n-1, -target=swarm.cluster"
+    })
+    void a_stopped_manager_does_not_block_a_destroy(String stopped, String target) throws IOException {
         Fleet fleet = new Fleet(directory, SERVICES + """
                 host "n" {
                   count = 2
@@ -52,9 +57,57 @@ class TeardownTest {
                 """);
         fleet.runSuccessfully("stop", stopped, "-auto-approve");
 
-        fleet.runSuccessfully("destroy", "-auto-approve");
+        fleet.runSuccessfully("destroy", "-auto-approve", target);
 
-        assertThat(fleet.world.names()).isEmpty();
+        assertThat(fleet.runSuccessfully("state", "list")).doesNotContain("swarm.cluster", "node.");
+    }
+
+    @Test
+    void nodes_leave_one_at_a_time_if_the_swarm_has_a_node_that_is_not_in_the_state() throws IOException {
+        Fleet fleet = new Fleet(directory, SERVICES);
+        fleet.runSuccessfully("state", "rm", "node.w[1]");
+
+        assertThat(fleet.runSuccessfully("destroy", "-auto-approve"))
+                .contains("Drain w-0")
+                .doesNotContain("End the swarm");
+    }
+
+    @Test
+    void an_apply_after_an_interrupted_destroy_starts_a_new_swarm_on_the_remaining_hosts() throws IOException {
+        Fleet fleet = interruptedAfterOneHost();
+        assertThat(fleet.run("status").out()).contains("swarm.cluster has an unfinished change");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains(
+                        "An interrupted destroy has ended the swarm",
+                        "This plan stops the tasks that still run on w-0, w-1")
+                .containsSubsequence("Make w-1 leave the swarm that was being destroyed", "Initialize the swarm");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+        assertThat(fleet.runSuccessfully("status")).doesNotContain("Error");
+    }
+
+    @Test
+    void hosts_that_are_kept_after_an_interrupted_destroy_leave_the_swarm() throws IOException {
+        Fleet fleet = interruptedAfterOneHost();
+
+        fleet.runSuccessfully("destroy", "-auto-approve", "-target=swarm.cluster");
+
+        assertThat(fleet.world.names())
+                .hasSize(2)
+                .allMatch(host -> fleet.world.engine(host).member().state().equals("inactive"));
+    }
+
+    private Fleet interruptedAfterOneHost() throws IOException {
+        Fleet fleet = new Fleet(directory, SERVICES);
+        fleet.onCall = () -> {
+            if (fleet.world.names().size() < 3) {
+                throw new UserError("the cloud is down");
+            }
+        };
+        assertThat(fleet.run("destroy", "-auto-approve", "-parallelism=1").exit())
+                .isNotZero();
+        fleet.onCall = () -> {};
+        return fleet;
     }
 
     @Test

@@ -74,6 +74,7 @@ public final class SimulationHarness implements AutoCloseable {
 
     private final FakePace clock = new FakePace();
     private final MemoryStore store = new MemoryStore(STORED_JSON);
+    private final AbandonedSwarms abandoned = new AbandonedSwarms(() -> store().load());
     private final Path dataDirectory;
     private final SimulatedWorld world;
     private final UnlockKeyOperator keeper;
@@ -168,6 +169,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public MemoryStore store() {
         return store;
+    }
+
+    public AbandonedSwarms abandoned() {
+        return abandoned;
     }
 
     /** Returns the machines that belong to this harness's topology and lineage. */
@@ -406,6 +411,7 @@ public final class SimulationHarness implements AutoCloseable {
         switch (event) {
             case Event.StepStarted(String id, var step) -> {
                 startedStepIds.add(id);
+                abandoned.beforeStep(step);
                 if (!aim.isEmpty() && id.endsWith(aim)) {
                     startFaults();
                 }
@@ -476,7 +482,7 @@ public final class SimulationHarness implements AutoCloseable {
                 return;
             }
             for (FakeSwarm swarm : world.swarms()) {
-                if (!swarm.holds() && !keeper.canUnlock(swarm)) {
+                if (!swarm.holds() && !keeper.canUnlock(swarm) && !abandoned.includes(swarm)) {
                     violations.add(
                             "QuorumHeld: swarm " + swarm.id() + " has no quorum after " + request + " on " + host);
                 }

@@ -181,6 +181,14 @@ public final class Capabilities {
             return true;
         }
 
+        /**
+         * Returns whether this removal is ordered after those of the resource's dependents, and before those of its
+         * dependencies. If not, an {@link OrderRule} decides the order.
+         */
+        default boolean isRemovedInTurn(Change.Delete delete, PlanContext context) {
+            return true;
+        }
+
         /** Returns whether replacing the resource, or destroying it with {@code -target}, can do the same to its dependents. */
         default boolean replacesDependents() {
             return true;

@@ -105,13 +105,15 @@ final class StepGraphBuilder {
                         .computeIfAbsent(address.withoutDeposedSuffix(), _ -> new ArrayList<>())
                         .add(address);
             }
-            case Change.Delete delete ->
-                destroySteps.put(
+            case Change.Delete delete -> {
+                List<Node> chain = addChain(
                         address,
-                        addChain(
-                                address,
-                                orStateOnly(delete, type(address).deleteSteps(delete, context)),
-                                ResourceStatus.REMOVING));
+                        orStateOnly(delete, type(address).deleteSteps(delete, context)),
+                        ResourceStatus.REMOVING);
+                if (Sequencing.of(type(address)).isRemovedInTurn(delete, context)) {
+                    destroySteps.put(address, chain);
+                }
+            }
             case Change.Forget _ ->
                 destroySteps.put(
                         address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));

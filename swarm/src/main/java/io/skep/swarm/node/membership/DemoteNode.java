@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
  *
- * @param swarmFate {@link #SWARM_STAYS}, {@link #SWARM_ENDS} or {@link #SWARM_DELETED}. Only if the swarm ends does the step accept the last
+ * @param swarmFate {@link #SWARM_STAYS} or {@link #SWARM_ENDS}. Only if the swarm ends does the step accept the last
  *     manager, which then leaves without being demoted.
  */
 public record DemoteNode(
@@ -29,9 +29,6 @@ public record DemoteNode(
 
     /** The plan dissolves the swarm. */
     public static final String SWARM_ENDS = "ends";
-
-    /** The plan dissolves the swarm and deletes all of its machines, so no node is drained. */
-    public static final String SWARM_DELETED = "deleted";
 
     private static final Duration DEMOTION_TIMEOUT = Duration.ofMinutes(2);
 

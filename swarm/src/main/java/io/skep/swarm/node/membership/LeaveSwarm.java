@@ -104,10 +104,16 @@ public record LeaveSwarm(
             throw new RemoteException(
                     "The manager " + address.label() + " cannot leave the swarm before it is demoted", false);
         }
+        requireOnlyManagedServices(context, engine);
+    }
+
+    /** Fails if the swarm runs services that keep it from being dissolved. */
+    public static void requireOnlyManagedServices(ReadContext context, EngineReader engine)
+            throws RemoteException, InterruptedException {
         List<String> unmanaged = unmanagedServices(context, engine);
         if (!unmanaged.isEmpty()) {
             throw new RemoteException(
-                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: "
+                    "Cannot dissolve the swarm on " + engine.host() + ": it runs services that skep does not manage: "
                             + String.join(", ", unmanaged) + ". Remove them first with `docker service rm`",
                     false);
         }

@@ -150,7 +150,7 @@ public final class ImpactIsUpperBound implements Invariant {
 
     private static Stream<ObjectNode> objects(SimulationHarness harness, String kind) {
         return harness.world().swarms().stream()
-                .filter(swarm -> !swarm.over())
+                .filter(swarm -> !swarm.over() && !harness.abandoned().includes(swarm))
                 .flatMap(swarm -> swarm.objects(kind).stream());
     }
 }

@@ -27,7 +27,7 @@ public final class NodesUnique implements Invariant {
             return Optional.empty();
         }
         return harness.world().swarms().stream()
-                .filter(swarm -> !swarm.over())
+                .filter(swarm -> !swarm.over() && !harness.abandoned().includes(swarm))
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .map(node -> node.path("ID").asString(""))
                 .filter(node -> !distinctIds.contains(node))

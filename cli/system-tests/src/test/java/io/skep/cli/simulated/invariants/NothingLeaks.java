@@ -30,8 +30,11 @@ public final class NothingLeaks implements Invariant {
             }
         }
         for (FakeSwarm swarm : harness.world().swarms()) {
+            boolean hasMachine = harness.machines().stream()
+                    .anyMatch(machine -> swarm.equals(
+                            harness.world().engine(machine.tag().name()).swarm()));
             for (String kind : List.of("services", "networks")) {
-                swarm.objects(swarm.over() ? "nothing" : kind).forEach(object -> {
+                swarm.objects(swarm.over() || !hasMachine ? "nothing" : kind).forEach(object -> {
                     JsonNode labels = object.path(kind.equals("services") ? "Spec" : "Labels");
                     String address = (kind.equals("services") ? labels.path("Labels") : labels)
                             .path(Ownership.ADDRESS_LABEL)

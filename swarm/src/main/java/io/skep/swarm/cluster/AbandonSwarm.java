@@ -1,0 +1,49 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.AbandonedSwarm;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.ClusterStep;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.node.membership.LeaveSwarm;
+import java.util.List;
+import java.util.Optional;
+
+/** Records the swarm as an {@link AbandonedSwarm}, after which its machines may be deleted in any order. It changes no host. */
+public record AbandonSwarm(Address address) implements ClusterStep {
+
+    @Override
+    public String title() {
+        return "End the swarm with its machines";
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<String> id = Cluster.id(context);
+        if (id.isEmpty()) {
+            return Entries.NONE;
+        }
+        if (!Managers.hasNoSwarm(context)) {
+            Managers.execute(context, manager -> requireOnlyOwn(context, manager));
+        }
+        List<Address> hosts =
+                context.outputs(Kinds.NODE).keySet().stream().map(Address::host).toList();
+        return DissolveSwarm.NO_SWARM.overlaidWith(new AbandonedSwarm(id.get(), hosts).toOutputs());
+    }
+
+    private static boolean requireOnlyOwn(ApplyContext context, EngineApi manager)
+            throws RemoteException, InterruptedException {
+        LeaveSwarm.requireOnlyManagedServices(context, manager);
+        if (Teardown.hasOtherNodes(context, manager)) {
+            throw new RemoteException("Cannot end the swarm: a node has joined it since the plan was made", false)
+                    .advising(NextStep.manual("Run the command again, which removes the nodes one at a time."));
+        }
+        return true;
+    }
+}

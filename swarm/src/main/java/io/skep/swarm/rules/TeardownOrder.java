@@ -1,0 +1,134 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.cluster.AbandonSwarm;
+import io.skep.swarm.cluster.DissolveSwarm;
+import io.skep.swarm.cluster.LeaveAbandonedSwarm;
+import io.skep.swarm.manager.AbandonedSwarm;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Orders the end of an {@link AbandonedSwarm}. What may have data elsewhere is removed while the swarm still works. The
+ * swarm is then abandoned, and all hosts are deleted at once. The swarm and its other objects leave the state last.
+ */
+public final class TeardownOrder implements OrderRule {
+
+    private static final int MAX_NAMED_HOSTS = 5;
+    private static final Set<String> OBJECT_KINDS = Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG);
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        if (!isAbandoned(graph, context)) {
+            return List.of();
+        }
+        List<Address> hosts = AbandonedSwarm.of(context.storedOutputs(Cluster.ADDRESS))
+                .map(AbandonedSwarm::hosts)
+                .orElseGet(() -> context.addresses(Kinds.NODE).stream()
+                        .map(Address::host)
+                        .toList());
+        List<Node> deletions = hosts.stream()
+                .filter(host -> context.change(host) instanceof Change.Delete)
+                .flatMap(host -> graph.steps(host).stream())
+                .toList();
+        List<Node> objects = graph.steps().stream()
+                .filter(node -> endsWithSwarm(context, node.step()))
+                .toList();
+        List<Node> leaves = Ordering.stepsOf(graph, LeaveAbandonedSwarm.class);
+        leaves.forEach(leave -> orderLeave(graph, context, leave));
+        for (Node abandon : Ordering.stepsOf(graph, AbandonSwarm.class)) {
+            orderAbandonment(graph, context, abandon, objects);
+            graph.orderAllAfter(deletions, abandon);
+        }
+        for (Node dissolve : Ordering.stepsOf(graph, DissolveSwarm.class)) {
+            deletions.forEach(deletion -> Ordering.order(graph, deletion, dissolve));
+            graph.orderAllAfter(objects, dissolve);
+        }
+        List<String> survivors =
+                leaves.stream().map(leave -> leave.step().target().label()).toList();
+        return survivors.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.warning(
+                        "An interrupted destroy has ended the swarm",
+                        "This plan stops the tasks that still run on " + Wording.list(survivors, MAX_NAMED_HOSTS)
+                                + ". The hosts keep their images and volumes."));
+    }
+
+    /** Returns whether this plan or an interrupted one abandons the swarm. */
+    static boolean isAbandoned(StepGraph graph, PlanContext context) {
+        return AbandonedSwarm.of(context.storedOutputs(Cluster.ADDRESS)).isPresent()
+                || graph.steps(Cluster.ADDRESS).stream().anyMatch(node -> node.step() instanceof AbandonSwarm);
+    }
+
+    /** A host leaves while its engine runs: after that is started, and before it is removed. */
+    private static void orderLeave(StepGraph graph, PlanContext context, Node leave) {
+        Address host = leave.step().target();
+        for (Address resource : List.of(host, host.engine())) {
+            if (context.change(resource) instanceof Change.Delete) {
+                graph.orderAllAfter(graph.steps(resource), leave);
+            } else {
+                graph.steps(resource).forEach(step -> Ordering.order(graph, step, leave));
+            }
+        }
+    }
+
+    private static void orderAbandonment(StepGraph graph, PlanContext context, Node abandon, List<Node> objects) {
+        List<Node> nodes = context.addresses(Kinds.NODE).stream()
+                .flatMap(node -> graph.steps(node).stream())
+                .toList();
+        graph.orderAllAfter(nodes, abandon);
+        // A database role, for example, must be dropped while its service runs.
+        Stream<Node> dependents = Stream.concat(
+                Stream.concat(objects.stream(), nodes.stream()).flatMap(node -> graph.predecessors(node).stream()),
+                graph.steps().stream()
+                        .filter(node -> RemoveServicesBeforeNodes.removesFromSwarm(node.step())
+                                || context.storedDependencies(node.step().address())
+                                        .contains(Cluster.ADDRESS)));
+        List<Node> earlier = dependents
+                .filter(node -> !endsWithSwarm(context, node.step())
+                        && !node.step().address().is(Kinds.NODE))
+                .distinct()
+                .toList();
+        List<Node> providerSteps = graph.steps().stream()
+                .filter(node -> Kinds.isProviderResource(node.step().address().kind()))
+                .toList();
+        for (Node node : earlier) {
+            Ordering.order(graph, node, abandon);
+            if (RemoveServicesBeforeNodes.removesFromSwarm(node.step())) {
+                graph.orderAllAfter(providerSteps, node);
+            }
+        }
+        graph.orderAllAfter(objects, abandon);
+    }
+
+    private static boolean endsWithSwarm(PlanContext context, Step step) {
+        Address address = step.address();
+        return context.change(address) instanceof Change.Forget
+                ? OBJECT_KINDS.contains(address.kind())
+                : RemoveServicesBeforeNodes.removesFromSwarm(step) && !mayHaveDataElsewhere(context, address);
+    }
+
+    /** skep cannot tell what is behind a path on a host, so every mount counts that a task can write to. */
+    private static boolean mayHaveDataElsewhere(PlanContext context, Address address) {
+        return address.is(Kinds.VOLUME)
+                || (address.is(Kinds.SERVICE)
+                        && context.change(address) instanceof Change.Delete delete
+                        && ServiceSpec.of(delete.before()).mounts().stream()
+                                .anyMatch(mount -> !mount.type().equals("tmpfs")
+                                        && (!mount.readOnly()
+                                                || mount.type().equals("volume")
+                                                || mount.isClusterVolume())));
+    }
+}
