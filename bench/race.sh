@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
-# race.sh [bare|download|engine]...: times five booted hosts to a converged swarm, with skep and with unchecked parallel shells.
-# "bare" hosts hold the engine's package files, "download" hosts do not, and "engine" hosts have it installed.
+# race.sh [engine|bare|slow]...: times five booted hosts to a converged swarm, with skep and with unchecked parallel shells.
+# "engine" hosts have the engine installed, "bare" hosts hold its package files, and "slow" hosts download them at 20 Mbit/s in all.
 # Every run gets new hosts, which are created outside the timed part.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
+# shellcheck source=/dev/null
+. "$home/bin/setup.sh"
+find_jdk
 
 with_shells() {
     local host manager_token worker_token
@@ -54,27 +57,41 @@ END
     XDG_CACHE_HOME=$work/cache "$skep" -chdir="$work/run" apply -auto-approve
 }
 
+use_slow_mirror() {
+    local gateway mirror port host
+    gateway=$(on -n p0 ip -4 route show default | cut -d ' ' -f 3)
+    mirror=$(on -n p0 cat /etc/apt/sources.list | sed -nE '1s|.*http://([^/]+)/.*|\1|p')
+    mkfifo "$work/port"
+    "$JAVA_HOME/bin/java" "$home/cli/system-tests/src/test/java/io/skep/cli/bench/SlowMirror.java" "$gateway" "$mirror" 20 >"$work/port" &
+    background+=($!)
+    read -r port <"$work/port"
+    rm "$work/port"
+    for host in p0 p1 p2 p3 p4; do
+        on -n "$host" "rm /var/cache/apt/archives/*.deb
+            echo 'Acquire::http::Proxy \"http://$gateway:$port\";' >/etc/apt/apt.conf.d/99-slow"
+    done
+}
+
 # row HOSTS METHOD LABEL
 row() {
-    local elapsed result host
+    local elapsed result
     create_hosts 5 "with_engine = $([ "$1" = engine ] && echo true || echo false)"
-    if [ "$1" = download ]; then
-        for host in p0 p1 p2 p3 p4; do on -n "$host" 'rm /var/cache/apt/archives/*.deb'; done
-    fi
+    [ "$1" != slow ] || use_slow_mirror
     elapsed=$(seconds "with_$2")
     result=$(on -n p0 "docker node ls -q | wc -l; docker service ls --format '{{.Replicas}}'" | xargs)
     [ "$result" = "5 4/4" ] || fail "$2 did not converge: $result"
     [ "$2" = skep ] || baseline=$elapsed
     awk "BEGIN { printf \"| $1 | $3 | %.1f | %.2f |\n\", $elapsed, $elapsed / $baseline }"
+    stop_background
     destroy_hosts
 }
 
-[ $# -gt 0 ] || set -- bare download engine
+[ $# -gt 0 ] || set -- engine bare slow
 echo "| Hosts | Method | Seconds | Ratio |"
 echo "|---|---|--:|--:|"
 for hosts in "$@"; do
-    [[ $hosts =~ ^(bare|download|engine)$ ]] || fail "usage: race.sh [bare|download|engine]..."
+    [[ $hosts =~ ^(engine|bare|slow)$ ]] || fail "usage: race.sh [engine|bare|slow]..."
     row "$hosts" shells shells
     row "$hosts" skep skep
-    [ "$hosts" != download ] || row "$hosts" skep "skep, warm cache"
+    [ "$hosts" != slow ] || row "$hosts" skep "skep, warm cache"
 done

@@ -44,9 +44,13 @@ link_runtime() {
     # jlink copies this machine's trusted certificates. An installed skep trusts those of the machine that it runs on.
     rm -f "$stage/runtime/lib/security/cacerts"
     security=$stage/runtime/conf/security/java.security
-    providers=$(grep -c '^security\.provider\.[0-9]' "$security")
-    printf '\n%s\n%s\n' "security.provider.$((providers + 1))=io.skep.cli.runtime.SystemRootsProvider" \
-        "ssl.TrustManagerFactory.algorithm=SystemRoots" >>"$security"
+    # In search of a provider that this runtime lacks, Java would load BouncyCastle's, which takes a second.
+    awk -F = '
+        !/^security\.provider\.[0-9]/ { print; next }
+        $2 !~ /^(SunPCSC|JdkSASL|SunPKCS11|Apple)$/ { print "security.provider." ++count "=" $2 }
+        END { print "security.provider." ++count "=SkepSystemRoots\nssl.TrustManagerFactory.algorithm=SystemRoots" }
+    ' "$security" >"$work/java.security"
+    cat "$work/java.security" >"$security"
 }
 
 # Profiles in a cache make the JVM begin by compiling, which no command earns back. Cached adapters are machine code for

@@ -1,13 +1,17 @@
 package io.skep.cli;
 
+import io.skep.drivers.SshKey;
 import io.skep.drivers.registry.BundledServices;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.provider.protocol.ProviderLauncher;
 import io.skep.plans.remote.RemoteException;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -16,10 +20,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import javax.crypto.KeyAgreement;
 
 /**
  * Runs the most common commands in one JVM. The build starts this class while it creates an ahead-of-time cache, so
@@ -50,10 +62,21 @@ final class AotTrainingRun {
             }
 
             swarm {}
-            """;
+        network "front" {}
+        service "web" {
+          image    = "web:1"
+          env      = { RELEASE = var.release }
+          networks = [network.front]
+          port { target = 80 }
+        }
+        variable "release" { default = "1" }
+        """;
 
     private static final PrintWriter NULL_WRITER =
             new PrintWriter(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+
+    private static final Pattern SSH_CLASS = Pattern.compile(
+            "(io/skep/provision/ssh|net/schmizz/(concurrent|sshj/(common|transport|connection/channel/direct|signature|userauth)))/.*\\.class");
 
     private AotTrainingRun() {}
 
@@ -63,7 +86,8 @@ final class AotTrainingRun {
      * @param arguments the cache name ({@code version}, {@code validate} or {@code skep}), skep's home directory, which
      *     contains the examples, and an empty working directory
      */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments)
+            throws IOException, InterruptedException, GeneralSecurityException, ClassNotFoundException {
         Path home = Path.of(arguments[1]);
         Path workDirectory = Path.of(arguments[2]);
         List<List<String>> commands = switch (arguments[0]) {
@@ -74,6 +98,7 @@ final class AotTrainingRun {
         commands.forEach(command -> Main.run(command, NULL_WRITER, NULL_WRITER));
         if (arguments[0].equals("skep")) {
             callProvider(workDirectory);
+            useSsh(Files.createDirectory(workDirectory.resolve("ssh")));
         }
         System.exit(0); // Exit explicitly, as Main does.
     }
@@ -116,6 +141,53 @@ final class AotTrainingRun {
         }
     }
 
+    /** Plans a host whose SSH port hangs up, and loads what a login would have needed next. */
+    private static void useSsh(Path directory) throws IOException, GeneralSecurityException, ClassNotFoundException {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            var _ = FanOut.start(() -> {
+                try {
+                    while (true) {
+                        server.accept().close();
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            Files.write(directory.resolve("key"), SshKey.generate("training").privateFile());
+            Files.writeString(directory.resolve("topology.hcl"), """
+    host "real" {
+      driver "generic" {
+        address = "%s"
+        port    = %d
+        key     = "key"
+      }
+      engine {}
+    }
+    """.formatted(
+                            server.getInetAddress().getHostAddress(), server.getLocalPort()));
+            Main.run(List.of("-chdir=" + directory, "plan"), NULL_WRITER, NULL_WRITER);
+        }
+        KeyPair exchange = KeyPairGenerator.getInstance("X25519").generateKeyPair();
+        KeyAgreement agreement = KeyAgreement.getInstance("X25519");
+        agreement.init(exchange.getPrivate());
+        agreement.doPhase(exchange.getPublic(), true);
+        Signature signature = Signature.getInstance("Ed25519");
+        signature.initSign(
+                KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate());
+        signature.sign();
+        for (String jar : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            try (JarFile classes = new JarFile(jar, false)) {
+                for (String name : classes.stream()
+                        .map(JarEntry::getName)
+                        .filter(SSH_CLASS.asMatchPredicate())
+                        .toList()) {
+                    Class.forName(
+                            name.replace(".class", "").replace('/', '.'), false, AotTrainingRun.class.getClassLoader());
+                }
+            }
+        }
+    }
+
     private static List<List<String>> validateCommands(Path home) {
         Path example = home.resolve("examples/docker-full-stack");
         return List.of(
@@ -136,6 +208,8 @@ final class AotTrainingRun {
                 List.of("-chdir=" + workDirectory, "plan"),
                 List.of("-chdir=" + workDirectory, "apply", "-auto-approve"),
                 List.of("-chdir=" + workDirectory, "plan", "-json"),
+                List.of("-chdir=" + workDirectory, "apply", "-auto-approve", "-var=release=2"),
+                List.of("-chdir=" + workDirectory, "status"),
                 List.of("-chdir=" + workDirectory, "show"),
                 List.of("-chdir=" + workDirectory, "destroy", "-auto-approve"),
                 List.of("no-such-command")));

@@ -56,6 +56,7 @@ final class RolloutMonitor {
     private Instant stableSince = Instant.MIN;
     private Instant lastProgress;
     private long maxReadyCount = -1;
+    private boolean allTasksRun;
 
     /**
      * Creates a monitor.
@@ -87,6 +88,7 @@ final class RolloutMonitor {
     /** Evaluates the next snapshot, taken at {@code now}. */
     RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
         snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));
+        allTasksRun = hasEnoughTasks(snapshot);
         unschedulableSince
                 .keySet()
                 .retainAll(snapshot.tasks().stream()
@@ -262,6 +264,10 @@ final class RolloutMonitor {
         if (!stableTaskIds.isEmpty()) {
             Duration remaining = Duration.between(now, stableSince.plus(STABILITY_PERIOD));
             return remaining.isPositive() && remaining.compareTo(MAX_POLL_DELAY) < 0 ? remaining : MAX_POLL_DELAY;
+        }
+        if (allTasksRun) {
+            // Only the swarm's own verdict on the update is missing.
+            return MIN_POLL_DELAY;
         }
         long millis = Duration.between(lastProgress, now).toMillis() / 4;
         return Duration.ofMillis(Math.clamp(millis, MIN_POLL_DELAY.toMillis(), MAX_POLL_DELAY.toMillis()));
