@@ -1,5 +1,6 @@
 package io.skep.plans.provider;
 
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Deciding.Decision;
@@ -92,12 +93,13 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
     /** Returns the refusal to store a secret in a state that is not encrypted. */
     public static Diagnostic encryptionRequired(String subject) {
         return Diagnostic.error(
-                        "State encryption required",
+                        Providers.ENCRYPTION_REQUIRED,
                         subject
                                 + " has sensitive values that the state must hold in full, and the state is not encrypted.")
                 .with(
                         NextStep.manual(
                                 "Set SKEP_STATE_PASSPHRASE, or add an encryption block to skep { state { ... } }."),
+                        NextStep.manual("If an earlier run has stored a state, encrypt it:"),
                         NextStep.skep("state", "rekey"));
     }
 

@@ -227,8 +227,8 @@ class ProviderFaultsTest {
                 """);
         assertThat(project.run(1, "apply", "-auto-approve"))
                 .contains("State encryption required", "random_password.db", "state rekey");
+        project.run(1, "plan");
         project.environment.put("SKEP_STATE_PASSPHRASE", "correct horse battery staple");
-        project.run(0, "state", "rekey");
         String printed = project.apply();
         String password = project.run(0, "output", "-raw", "password").strip();
         assertThat(password).hasSize(30);
@@ -256,5 +256,16 @@ class ProviderFaultsTest {
                         "\"shop\" }",
                         "\"shop\"\n state {\n encryption {\n fallback { passphrase_file = \"old.key\" }\n}\n}\n}"));
         assertThat(project.run(1, "state", "rekey")).contains("must stay encrypted", "random_password.db");
+    }
+
+    @Test
+    void a_state_that_exists_takes_a_secret_after_a_rekey() throws IOException {
+        project.write("").run(0, "plan");
+        assertThat(project.write(PASSWORD).run(1, "plan")).contains("State encryption required");
+
+        project.environment.put("SKEP_STATE_PASSPHRASE", "correct horse battery staple");
+        assertThat(project.run(1, "plan")).contains("is not encrypted", "state rekey");
+        project.run(0, "state", "rekey");
+        project.apply();
     }
 }

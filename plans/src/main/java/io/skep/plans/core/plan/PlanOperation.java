@@ -1,5 +1,7 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.provider.protocol.Providers;
+import java.util.Optional;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
@@ -51,11 +53,17 @@ public final class PlanOperation {
     public PlanResult run(Topology topology, PlanOptions options, Consumer<RefreshSnapshot> onRefresh)
             throws InterruptedException {
         try (StateLock _ = context.store().lock("plan", context.lockTimeout())) {
-            State state = loadOrInitializeState(topology);
+            Optional<State> stored = context.store().load();
+            State state = stored.orElseGet(() ->
+                    new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
             RefreshSnapshot refresh = refresh(topology, state, options);
             onRefresh.accept(refresh);
             Map<Address, Decision> decisions = decide(topology, state, refresh, options);
             PlanResult result = plan(topology, state, refresh, options, refresh.surveys(), decisions);
+            // With its lineage stored, planning again produces an identical plan.
+            if (stored.isEmpty() && !requiresEncryption(result)) {
+                context.store().create(state.topology(), state.lineage());
+            }
             List<Record> surveys = new ArrayList<>(refresh.surveys());
             if (options.refresh() && result.plan().isPresent()) {
                 surveys.addAll(surveyChanges(result.plan().get(), state, refresh));
@@ -126,15 +134,10 @@ public final class PlanOperation {
         return surveys;
     }
 
-    /**
-     * Loads the state, or creates an empty one. Creating it now stores the lineage, so that planning again produces an
-     * identical plan.
-     */
-    private State loadOrInitializeState(Topology topology) {
-        return context.store()
-                .load()
-                .orElseGet(() -> context.store()
-                        .create(topology.name(), context.lineageGenerator().get()));
+    /** An unencrypted state, even an empty one, would be rejected once the user has set a key. */
+    private static boolean requiresEncryption(PlanResult result) {
+        return result.diagnostics().list().stream()
+                .anyMatch(diagnostic -> diagnostic.summary().equals(Providers.ENCRYPTION_REQUIRED));
     }
 
     private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
