@@ -60,6 +60,18 @@ record FilesystemMirror(List<Path> directories) {
         return entries;
     }
 
+    /** Returns the address of every provider in the mirror. It serves suggestions, so it skips what cannot be listed. */
+    Stream<String> addresses() {
+        return directories.stream().flatMap(directory -> children(directory)
+                .flatMap(FilesystemMirror::children)
+                .flatMap(FilesystemMirror::children)
+                .map(path -> directory.relativize(path).toString()));
+    }
+
+    private static Stream<Path> children(Path directory) {
+        return Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of).map(directory::resolve);
+    }
+
     /** Returns a sentence, with a space before it, on what the mirror has instead of a missing package. */
     String describe(ProviderSource source) throws IOException {
         if (directories.isEmpty()) {

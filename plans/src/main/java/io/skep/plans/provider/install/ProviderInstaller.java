@@ -78,9 +78,17 @@ public final class ProviderInstaller {
         List<Pin> changed = new ArrayList<>();
         constraints.forEach((source, texts) -> {
             Optional<Pin> previous = ProviderLock.read(directory).pin(source);
-            Pin pin = install(source, VersionConstraint.allOf(texts), previous);
-            if (!previous.equals(Optional.of(pin))) {
-                changed.add(pin);
+            try {
+                Pin pin = install(source, VersionConstraint.allOf(texts), previous);
+                if (!previous.equals(Optional.of(pin))) {
+                    changed.add(pin);
+                }
+            } catch (UserError e) {
+                List<ProviderSource> known = new ArrayList<>(constraints.keySet());
+                known.remove(source);
+                known.addAll(ProviderPackages.known(directory, mirror));
+                String suggestion = source.suggestion(known);
+                throw suggestion.isEmpty() ? e : new UserError(e.getMessage() + suggestion, e, e.nextSteps().toArray(NextStep[]::new));
             }
         });
         if (policy != PinPolicy.READ_ONLY && !changed.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.skep.plans.provider.install;
 
+import java.util.stream.Stream;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.ProviderLock.Pin;
@@ -54,7 +55,7 @@ public final class ProviderPackages {
             if (builds.isEmpty()) {
                 String wanted = version.map(String::valueOf).orElse(constraint.toString());
                 throw new UserError(
-                        "Provider " + (source + " " + wanted).strip() + " is not installed." + mirror.describe(source),
+                        "Provider " + (source + " " + wanted).strip() + " is not installed." + source.suggestion(known(directory, mirror)) + mirror.describe(source),
                         pin.isPresent() || constraint.exact().isEmpty()
                                 ? List.of(NextStep.skep("init"))
                                 : List.of(
@@ -71,6 +72,11 @@ public final class ProviderPackages {
         } catch (IOException e) {
             throw failure("read", source, e);
         }
+    }
+
+    /** Returns the providers that are locked or in the mirror. */
+    static List<ProviderSource> known(Path directory, FilesystemMirror mirror) {
+        return ProviderSource.at(Stream.concat(ProviderLock.read(directory).addresses().stream(), mirror.addresses()));
     }
 
     static ProviderVersion lockedVersion(ProviderSource source, Pin pin, VersionConstraint constraint) {

@@ -258,4 +258,29 @@ class ProviderInstallerTest extends InstallationFixture {
         installer(directory, PinPolicy.UPGRADE).installForState(dns, "1.0.0");
         assertThat(find("= 1.0.0").hash()).isEqualTo(H1);
     }
+
+    @Test
+    void a_misspelled_provider_is_compared_with_those_required_locked_and_mirrored() throws IOException {
+        String suggestion = "Did you mean \"hashicorp/dns\"?";
+        ProviderInstaller installer = installer(directory, PinPolicy.KEEP);
+        assertThat(error(() -> installer.install(Map.of("dns", List.of(), "dsn", List.of()))))
+                .contains("hashicorp/dsn is not in the registry", suggestion, "Check the provider's source");
+        assertThat(findError("dsn")).doesNotContain("Did you mean");
+
+        init();
+        assertThat(findError("dsn")).contains(suggestion);
+        assertThat(findError("acme/dns")).contains(suggestion);
+        assertThat(findError("tls")).doesNotContain("Did you mean");
+
+        Files.delete(lock);
+        unpacked("mirror", "1.0.0");
+        environment.put(FilesystemMirror.VARIABLE, root.resolve("mirror") + ":" + root.resolve("missing"));
+        assertThat(findError("dsn")).contains(suggestion);
+        assertThat(error(() -> find("> 1"))).doesNotContain("Did you mean");
+    }
+
+    private String findError(String source) {
+        return error(() -> new ProviderPackages(directory, environment)
+                .find(ProviderSource.parse(source), VersionConstraint.parse("")));
+    }
 }

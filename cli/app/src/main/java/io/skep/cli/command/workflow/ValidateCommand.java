@@ -79,6 +79,8 @@ public final class ValidateCommand implements Callable<Integer> {
             AnsiStyle style = context.terminal().apply(noColor).style();
             DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
             problems.forEach(problem -> context.err().println(renderer.render(problem)));
+            skep.advice().addErrors(problems);
+            skep.advice().print(context.err());
             if (valid) {
                 context.out().println(style.green("The topology is valid.") + " " + loaded.summary());
             }
