@@ -94,6 +94,7 @@
         </includes>
         <excludes>
           <exclude>**/.skep/**</exclude>
+          <exclude>**/.terraform.lock.hcl</exclude>
         </excludes>
       </resource>
     </resources>

@@ -40,6 +40,9 @@ class ExamplesTest {
     /** Examples whose drivers depend on cloud SDKs, which only an installed skep has. */
     private static final Set<String> SDK_EXAMPLES = Set.of("aws", "google", "jclouds");
 
+    /** Its plan depends on the providers' versions, so {@code ProviderExampleTest} runs it instead. */
+    private static final String PROVIDER_EXAMPLE = "local-providers";
+
     /** Variables that the examples require the user to set. */
     private static final Map<String, String> ENVIRONMENT = Map.of("SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]");
 
@@ -56,6 +59,7 @@ class ExamplesTest {
             return directories
                     .filter(directory -> Files.exists(directory.resolve("main.hcl"))
                             || Files.exists(directory.resolve("topology.yaml")))
+                    .filter(directory -> !directory.endsWith(PROVIDER_EXAMPLE))
                     .filter(directory ->
                             SDK_EXAMPLES.contains(directory.getFileName().toString()) == needsSdk)
                     .sorted()

@@ -27,6 +27,7 @@ public record Example(String name, String summary, String firstCommand) {
             new Example("yaml", "a topology written in YAML, in memory", "apply"),
             new Example("shop", "modules, variables, checks and tests, in memory", "apply"),
             new Example("classroom", "a cluster for each student that expires, in memory", "apply"),
+            new Example("local-providers", "Terraform providers generate secrets for hosts in memory", "init"),
             new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),
             new Example("https", "an application built from source behind Caddy, in containers", "apply"),
             new Example("blue-green", "two releases behind HAProxy and a switch, in containers", "apply"),

@@ -31,8 +31,9 @@ class InitExampleTest {
         return Example.ALL.stream().map(Example::name).toList();
     }
 
+    /** {@code ProviderExampleTest} validates the example that needs providers. */
     static List<String> namesWithBuiltInDrivers() {
-        return names().stream().filter(name -> !BUNDLED_DRIVERS.contains(name)).toList();
+        return names().stream().filter(name -> !BUNDLED_DRIVERS.contains(name) && !name.equals("local-providers")).toList();
     }
 
     @Test
@@ -52,7 +53,7 @@ class InitExampleTest {
 
         assertThat(files(directory))
                 .containsAll(files(EXAMPLES.resolve(name)).stream()
-                        .filter(file -> !file.matches("expected\\.plan|\\.skep/.*|images/.*"))
+                        .filter(file -> !file.matches("expected\\.plan|\\.skep/.*|images/.*|\\.terraform.*|web\\.crt"))
                         .toList());
         for (String file : files(directory)) {
             if (!file.equals("make-image.sh")) {
