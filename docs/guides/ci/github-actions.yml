@@ -94,4 +94,5 @@ jobs:
           name: saved-plan
       - name: Apply
         run: |
+          skep init -input=false -lockfile=readonly
           skep apply -input=false -lock-timeout=5m next.plan

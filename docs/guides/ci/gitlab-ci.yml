@@ -45,4 +45,5 @@ apply:
   resource_group: skep
   script:
     - |
+      skep init -input=false -lockfile=readonly
       skep apply -input=false -lock-timeout=5m next.plan

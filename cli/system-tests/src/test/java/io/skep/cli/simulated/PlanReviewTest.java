@@ -207,7 +207,8 @@ class PlanReviewTest {
                 .map(command -> command.group(1).strip())
                 .toList();
 
-        assertThat(commands).hasSize(5);
+        assertThat(commands).hasSize(6);
+        assertThat(commands.get(4)).as("the job that applies starts without providers").startsWith("init ");
         for (String command : commands) {
             SimulatedSkep.RunResult result = skep().run(command.split(" ", -1));
             assertThat(result.exit()).as(result.err()).isEqualTo(command.contains("-detailed-exitcode") ? 2 : 0);
