@@ -1,6 +1,5 @@
 package io.skep.plans.provider;
 
-import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Deciding.Decision;
@@ -14,6 +13,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;

@@ -33,7 +33,9 @@ class InitExampleTest {
 
     /** {@code ProviderExampleTest} validates the example that needs providers. */
     static List<String> namesWithBuiltInDrivers() {
-        return names().stream().filter(name -> !BUNDLED_DRIVERS.contains(name) && !name.equals("local-providers")).toList();
+        return names().stream()
+                .filter(name -> !BUNDLED_DRIVERS.contains(name) && !name.equals("local-providers"))
+                .toList();
     }
 
     @Test

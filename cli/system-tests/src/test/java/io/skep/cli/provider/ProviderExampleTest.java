@@ -15,7 +15,9 @@ class ProviderExampleTest {
         project.environment.put("SKEP_STATE_PASSPHRASE", "a passphrase of your own");
         project.run(0, "init", "-example", "local-providers");
         project.environment.remove("SKEP_PLUGIN_DIR");
-        assertThat(project.run(1, "validate")).contains("is not installed", "Next step: skep").endsWith(" init ");
+        assertThat(project.run(1, "validate"))
+                .contains("is not installed", "Next step: skep")
+                .endsWith(" init ");
         project.environment.put("SKEP_PLUGIN_DIR", ProviderProject.MIRROR.toString());
         project.run(0, "init");
         project.run(0, "validate");
@@ -27,7 +29,8 @@ class ProviderExampleTest {
         assertThat(directory.resolve("web.crt")).content().startsWith("-----BEGIN CERTIFICATE-----");
 
         assertThat(project.apply("-replace=random_password.api")).contains("Update service web");
-        assertThat(project.run(0, "plan", "-replace=host.node[\"bravo\"]")).contains("tls_self_signed_cert.web must be replaced");
+        assertThat(project.run(0, "plan", "-replace=host.node[\"bravo\"]"))
+                .contains("tls_self_signed_cert.web must be replaced");
         project.run(0, "destroy", "-auto-approve");
         assertThat(directory.resolve("web.crt")).doesNotExist();
     }

@@ -208,7 +208,9 @@ class PlanReviewTest {
                 .toList();
 
         assertThat(commands).hasSize(6);
-        assertThat(commands.get(4)).as("the job that applies starts without providers").startsWith("init ");
+        assertThat(commands.get(4))
+                .as("the job that applies starts without providers")
+                .startsWith("init ");
         for (String command : commands) {
             SimulatedSkep.RunResult result = skep().run(command.split(" ", -1));
             assertThat(result.exit()).as(result.err()).isEqualTo(command.contains("-detailed-exitcode") ? 2 : 0);

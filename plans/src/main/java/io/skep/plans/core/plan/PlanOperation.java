@@ -1,7 +1,5 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.provider.protocol.Providers;
-import java.util.Optional;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
@@ -19,6 +17,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;

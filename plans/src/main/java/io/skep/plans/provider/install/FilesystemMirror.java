@@ -62,10 +62,11 @@ record FilesystemMirror(List<Path> directories) {
 
     /** Returns the address of every provider in the mirror. It serves suggestions, so it skips what cannot be listed. */
     Stream<String> addresses() {
-        return directories.stream().flatMap(directory -> children(directory)
-                .flatMap(FilesystemMirror::children)
-                .flatMap(FilesystemMirror::children)
-                .map(path -> directory.relativize(path).toString()));
+        return directories.stream()
+                .flatMap(directory -> children(directory)
+                        .flatMap(FilesystemMirror::children)
+                        .flatMap(FilesystemMirror::children)
+                        .map(path -> directory.relativize(path).toString()));
     }
 
     private static Stream<Path> children(Path directory) {

@@ -88,7 +88,10 @@ public final class ProviderInstaller {
                 known.remove(source);
                 known.addAll(ProviderPackages.known(directory, mirror));
                 String suggestion = source.suggestion(known);
-                throw suggestion.isEmpty() ? e : new UserError(e.getMessage() + suggestion, e, e.nextSteps().toArray(NextStep[]::new));
+                throw suggestion.isEmpty()
+                        ? e
+                        : new UserError(
+                                e.getMessage() + suggestion, e, e.nextSteps().toArray(NextStep[]::new));
             }
         });
         if (policy != PinPolicy.READ_ONLY && !changed.isEmpty()) {

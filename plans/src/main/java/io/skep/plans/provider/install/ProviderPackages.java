@@ -1,6 +1,5 @@
 package io.skep.plans.provider.install;
 
-import java.util.stream.Stream;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.ProviderLock.Pin;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds the provider packages that are on this machine. It never uses the network. Thread-safe. */
 public final class ProviderPackages {
@@ -55,7 +55,8 @@ public final class ProviderPackages {
             if (builds.isEmpty()) {
                 String wanted = version.map(String::valueOf).orElse(constraint.toString());
                 throw new UserError(
-                        "Provider " + (source + " " + wanted).strip() + " is not installed." + source.suggestion(known(directory, mirror)) + mirror.describe(source),
+                        "Provider " + (source + " " + wanted).strip() + " is not installed."
+                                + source.suggestion(known(directory, mirror)) + mirror.describe(source),
                         pin.isPresent() || constraint.exact().isEmpty()
                                 ? List.of(NextStep.skep("init"))
                                 : List.of(

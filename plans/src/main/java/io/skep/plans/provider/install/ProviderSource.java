@@ -1,10 +1,10 @@
 package io.skep.plans.provider.install;
 
-import java.util.stream.Stream;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A provider's source address, in lowercase. Terraform's registry is replaced by OpenTofu's, which skep may use. */
 public record ProviderSource(String host, String namespace, String type) {
@@ -49,16 +49,20 @@ public record ProviderSource(String host, String namespace, String type) {
 
     /** Returns a question, with a space before it, if this is none of the known providers but resembles one. */
     String suggestion(List<ProviderSource> known) {
-        return NameSuggester.closest(type, known.stream().map(ProviderSource::type).toList())
+        return NameSuggester.closest(
+                        type, known.stream().map(ProviderSource::type).toList())
                 .filter(_ -> !known.contains(this))
-                .flatMap(closest -> known.stream().filter(other -> other.type.equals(closest)).findFirst())
+                .flatMap(closest -> known.stream()
+                        .filter(other -> other.type.equals(closest))
+                        .findFirst())
                 .map(other -> " Did you mean \"" + other + "\"?")
                 .orElse("");
     }
 
     /** Returns the providers at those addresses that have the form {@code HOST/NAMESPACE/TYPE}. */
     static List<ProviderSource> at(Stream<String> addresses) {
-        return addresses.sorted()
+        return addresses
+                .sorted()
                 .map(address -> address.split("/", -1))
                 .filter(parts -> parts.length == 3)
                 .map(parts -> new ProviderSource(parts[0], parts[1], parts[2]))

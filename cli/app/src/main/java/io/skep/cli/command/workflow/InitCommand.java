@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
             "Beside a topology, it fetches Git modules and providers, and pins them in skep.lock and .terraform.lock.hcl.",
             "Providers come from SKEP_PLUGIN_DIR, then from SKEP_PLUGIN_MIRROR or their registry. TF_TOKEN_host holds a token.",
             "A provider without a signing key is installed only if SKEP_UNSIGNED_PROVIDERS lists it.",
-            "A new topology comes from an example or lists existing hosts. It overwrites no file. An example adds its patterns to .gitignore."
+            "A new topology comes from an example or lists existing hosts. It overwrites no file.",
+            "An example adds its patterns to .gitignore."
         },
         footer = {
             "  skep init -example quickstart",
