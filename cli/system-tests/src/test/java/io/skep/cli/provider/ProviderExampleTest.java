@@ -28,7 +28,14 @@ class ProviderExampleTest {
         assertThat(printed).contains("15 added").doesNotContain(token, "PRIVATE KEY");
         assertThat(directory.resolve("web.crt")).content().startsWith("-----BEGIN CERTIFICATE-----");
 
-        assertThat(project.apply("-replace=random_password.api")).contains("Update service web");
+        String plan = directory.resolve("next.plan").toString();
+        project.run(0, "plan", "-replace=random_password.api", "-out=" + plan);
+        project.environment.remove("SKEP_PLUGIN_DIR");
+        assertThat(project.run(5, "apply", plan))
+                .contains("cannot be read", "is not installed")
+                .doesNotContain("changed after");
+        project.environment.put("SKEP_PLUGIN_DIR", ProviderProject.MIRROR.toString());
+        assertThat(project.run(0, "apply", plan)).contains("Update service web");
         assertThat(project.run(0, "plan", "-replace=host.node[\"bravo\"]"))
                 .contains("tls_self_signed_cert.web must be replaced");
         project.run(0, "destroy", "-auto-approve");

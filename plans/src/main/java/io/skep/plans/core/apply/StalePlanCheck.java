@@ -77,6 +77,7 @@ final class StalePlanCheck {
                 .map(Change::address)
                 .collect(Collectors.toSet());
         List<String> changed = new ArrayList<>();
+        List<String> unread = new ArrayList<>();
         plan.fingerprints().forEach((address, fingerprint) -> {
             if (created.contains(address) && !(observed.get(address) instanceof Observed.Foreign)) {
                 return;
@@ -86,7 +87,9 @@ final class StalePlanCheck {
             boolean unchanged = assumed == null
                     ? matchesFingerprint(address, fingerprint, maskedObservation(address, state, observed))
                     : matchesStored(assumed, maskedObservation(address, state, observed));
-            if (!unchanged) {
+            if (!unchanged && observed.get(address) instanceof Observed.Unreachable unreachable) {
+                unread.add(address + " cannot be read: " + unreachable.reason());
+            } else if (!unchanged) {
                 changed.add(address.toString());
             }
         });
@@ -96,6 +99,10 @@ final class StalePlanCheck {
                             + Wording.list(changed, MAX_LISTED)
                             + " changed after it was created. Nothing was applied.",
                     NextStep.skep("plan"));
+        }
+        if (!unread.isEmpty()) {
+            throw new StalePlanException(
+                    "The plan is stale: " + unread.getFirst() + ". Nothing was applied.", NextStep.skep("plan"));
         }
     }
 
