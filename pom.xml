@@ -46,7 +46,6 @@
     <archunit.version>1.5.0</archunit.version>
     <xtext.version>2.44.0</xtext.version>
     <elk.version>0.12.1</elk.version>
-    <awaitility.version>4.3.0</awaitility.version>
     <aws.version>2.59.7</aws.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <docker-java.version>3.7.1</docker-java.version>
@@ -343,12 +342,6 @@
         <groupId>org.apache.sshd</groupId>
         <artifactId>sshd-sftp</artifactId>
         <version>${mina-sshd.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.awaitility</groupId>
-        <artifactId>awaitility</artifactId>
-        <version>${awaitility.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

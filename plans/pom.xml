@@ -85,7 +85,7 @@
               </archive>
             </configuration>
           </execution>
-          <!-- The fakes that the tests of cli use. -->
+          <!-- What the tests of other modules use. -->
           <execution>
             <id>test-fixtures</id>
             <goals>
@@ -93,6 +93,9 @@
             </goals>
             <configuration>
               <includes>
+                <include>io/skep/plans/testing/**</include>
+                <include>junit-platform.properties</include>
+                <include>META-INF/services/**</include>
                 <include>io/skep/plans/fake/**</include>
                 <include>io/skep/plans/provider/FakeCloudProvider*</include>
                 <!-- For the tests of a backend whose client is in another module. -->

@@ -79,6 +79,13 @@
       <dependencies>
         <dependency>
           <groupId>io.skep</groupId>
+          <artifactId>plans</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.skep</groupId>
           <artifactId>drivers</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

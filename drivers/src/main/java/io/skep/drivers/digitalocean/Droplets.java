@@ -154,8 +154,9 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
         boolean on = desired == Power.ON;
         boolean requested = false;
         Backoff backoff = client.channel().waiting().start(OPERATION);
+        Droplet droplet;
         do {
-            Droplet droplet = client.awaitVisible(() -> read(id))
+            droplet = client.awaitVisible(() -> read(id))
                     .orElseThrow(() -> new RemoteException("DigitalOcean has no Droplet with the ID " + id, true));
             boolean off = droplet.status().equals("off");
             if (on
@@ -170,7 +171,8 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
                 requested = true;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.outcomeUnknown("Droplet " + id
+        throw RemoteException.outcomeUnknown("Droplet " + id + " (" + droplet.status()
+                + (droplet.isLocked() ? ", locked)" : ")")
                 + (desired == Power.OFF
                         ? " did not shut down. To force it off, run `doctl compute droplet-action power-off " + id + "`"
                         : " is not " + (on ? "running" : "off") + " yet. Run the command again to continue waiting"));

@@ -8,6 +8,7 @@ import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -63,17 +65,22 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
     /** Deletes an object and waits until it is gone. A firewall stays in use for a while after its server is deleted. */
     void delete(String collection, JsonNode object) throws RemoteException, InterruptedException {
         String path = collection + "/" + object.path("id").asLong();
-        awaitActions(poll(path + " to be released", () -> {
+        Backoff backoff = channel.waiting().start(POLLING);
+        Optional<JsonNode> response;
+        while (true) {
             try {
-                return Optional.of(delete("/" + path).orElseGet(JsonMapper.shared()::createObjectNode));
+                response = delete("/" + path);
+                break;
             } catch (ApiException e) {
-
-                if (TRANSIENT.contains(e.reason())) {
-                    return Optional.<JsonNode>empty();
+                if (!TRANSIENT.contains(e.reason())) {
+                    throw e;
                 }
-                throw e;
+                if (!backoff.awaitNext()) {
+                    throw timedOut(path + " to be released", e.reason());
+                }
             }
-        }));
+        }
+        awaitActions(response.orElseGet(JsonMapper.shared()::createObjectNode));
     }
 
     /** Waits for the actions that a response started, and throws the error of the first that fails. */
@@ -88,9 +95,8 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
             String command = action.path("command").asString("");
             JsonNode ended = poll(
                     "the action " + command,
-                    () -> find("/actions/" + action.path("id").asLong())
-                            .map(reply -> reply.path("action"))
-                            .filter(now -> !now.path("status").asString("").equals("running")));
+                    () -> find("/actions/" + action.path("id").asLong()).map(reply -> reply.path("action")),
+                    now -> !now.path("status").asString("").equals("running"));
             if (ended.path("status").asString("").equals("error")) {
                 throw new ApiException(
                         200,
@@ -102,11 +108,27 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
         }
     }
 
-    <T> T poll(String what, ApiCall<Optional<T>> probe) throws RemoteException, InterruptedException {
-        return channel.waiting()
-                .poll(POLLING, probe)
-                .orElseThrow(() -> RemoteException.outcomeUnknown(
-                        "Timed out waiting for " + what + " at Hetzner. Run the command again to continue waiting"));
+    /** Reads an object until it exists and meets a condition. */
+    JsonNode poll(String what, ApiCall<Optional<JsonNode>> find, Predicate<JsonNode> awaited)
+            throws RemoteException, InterruptedException {
+        Backoff backoff = channel.waiting().start(POLLING);
+        Optional<JsonNode> found = find.call();
+        while (found.filter(awaited).isEmpty()) {
+            if (!backoff.awaitNext()) {
+                throw timedOut(
+                        what,
+                        found.map(object -> object.path("status").asString("")
+                                        + (object.path("locked").asBoolean(false) ? ", locked" : ""))
+                                .orElse("not listed"));
+            }
+            found = find.call();
+        }
+        return found.orElseThrow();
+    }
+
+    private static RemoteException timedOut(String what, String lastSeen) {
+        return RemoteException.outcomeUnknown("Timed out waiting for " + what + " at Hetzner (" + lastSeen
+                + "). Run the command again to continue waiting");
     }
 
     boolean hasToken() {

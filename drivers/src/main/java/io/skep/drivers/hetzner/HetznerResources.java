@@ -161,7 +161,7 @@ record HetznerResources(HetznerClient client, HostTag tag) {
             if (!e.reason().equals("uniqueness_error")) {
                 throw e;
             }
-            return client.poll("the " + kind + " " + name + " to be listed", find)
+            return client.poll("the " + kind + " " + name + " to be listed", find, _ -> true)
                     .path("id")
                     .asLong();
         }

@@ -105,10 +105,8 @@ record HetznerServers(HetznerClient client, HostTag tag) {
     private JsonNode awaitStatus(String path, List<String> statuses) throws RemoteException, InterruptedException {
         return client.poll(
                 "host " + tag.name() + " to be " + String.join(" or ", statuses),
-                () -> client.find(path)
-                        .map(reply -> reply.path("server"))
-                        .filter(server ->
-                                statuses.contains(server.path("status").asString(""))
-                                        && !server.path("locked").asBoolean(false)));
+                () -> client.find(path).map(reply -> reply.path("server")),
+                server -> statuses.contains(server.path("status").asString(""))
+                        && !server.path("locked").asBoolean(false));
     }
 }

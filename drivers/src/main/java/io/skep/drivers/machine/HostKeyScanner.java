@@ -2,9 +2,11 @@ package io.skep.drivers.machine;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,11 +25,14 @@ interface HostKeyScanner {
     private static String await(String address, int port, Duration timeout)
             throws RemoteException, InterruptedException {
         List<String> command = List.of("ssh-keyscan", "-T", "10", "-p", Integer.toString(port), address);
-        return RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
-                .poll(() -> preferredKey(scan(command)))
+        CommandResult scan = RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
+                .last(
+                        () -> scan(command),
+                        result -> preferredKey(result.stdout()).isPresent());
+        return preferredKey(scan.stdout())
                 .orElseThrow(() -> new RemoteException(
                         "No SSH server responded at " + address + ":" + port + " " + TimeLimits.within(timeout)
-                                + ". Check that this computer can reach that port.",
+                                + Wording.lastOutput(scan.stderr()) + ". Check that this computer can reach that port.",
                         false));
     }
 
@@ -40,9 +45,9 @@ interface HostKeyScanner {
                 .findFirst();
     }
 
-    private static String scan(List<String> args) throws InterruptedException {
+    private static CommandResult scan(List<String> args) throws InterruptedException {
         try {
-            return LocalProcess.quiet(args, Duration.ofMinutes(1)).run().stdout();
+            return LocalProcess.quiet(args, Duration.ofMinutes(1)).run();
         } catch (IOException e) {
             throw new UserError("Cannot run ssh-keyscan (" + e.getMessage()
                     + "). To install it, run: apt-get install openssh-client");

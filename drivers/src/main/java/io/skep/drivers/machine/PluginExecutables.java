@@ -3,6 +3,7 @@ package io.skep.drivers.machine;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.File;
 import java.io.IOException;
@@ -114,7 +115,8 @@ record PluginExecutables(String searchPath) implements Plugins {
                 throw new IOException("it exited immediately. Its last error output was: " + output.lastErrorLine());
             }
         } while (backoff.awaitNext());
-        throw new IOException("it did not print its listen address within " + START_TIMEOUT.toSeconds() + " seconds");
+        throw new IOException("it did not print its listen address within " + START_TIMEOUT.toSeconds() + " seconds"
+                + Wording.lastOutput(output.lastErrorLine()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.drivers.vm;
 
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
@@ -24,23 +25,33 @@ public interface SshReadiness {
 
     private static void await(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {
-        if (!RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
-                .await(() -> sendsBanner(endpoint))) {
-            throw new RemoteException(
-                            "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":"
-                                    + endpoint.port() + " " + TimeLimits.within(timeout),
-                            true)
-                    .advising(TimeLimits.raise());
+        Backoff backoff = RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
+                .start();
+        while (true) {
+            try {
+                readBanner(endpoint);
+                return;
+            } catch (IOException e) {
+                if (!backoff.awaitNext()) {
+                    throw new RemoteException(
+                                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":"
+                                            + endpoint.port() + " " + TimeLimits.within(timeout) + ": "
+                                            + e.getMessage(),
+                                    true,
+                                    e)
+                            .advising(TimeLimits.raise());
+                }
+            }
         }
     }
 
-    private static boolean sendsBanner(Endpoint endpoint) {
+    private static void readBanner(Endpoint endpoint) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.address(), endpoint.port()), 5000);
             socket.setSoTimeout((int) TimeLimits.scale(Duration.ofSeconds(5)).toMillis());
-            return new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII).equals("SSH-");
-        } catch (IOException e) {
-            return false;
+            if (!new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII).equals("SSH-")) {
+                throw new IOException("the port is open, but sends no SSH banner");
+            }
         }
     }
 }

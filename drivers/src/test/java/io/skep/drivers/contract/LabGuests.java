@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.local.LinuxCapabilities;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.testing.HostJournals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,7 @@ public final class LabGuests implements MockCloud.Guests, AutoCloseable {
 
     /** Builds the image if necessary, and creates the networks. The directory holds temporary files. */
     LabGuests(Path directory, FirstBoot firstBoot) {
+        HostJournals.watch("name=" + prefix);
         this.directory = directory;
         this.firstBoot = firstBoot;
         this.image = run(List.of(System.getProperty("skep.home") + "/bin/cloud-init-image.sh"))
@@ -130,6 +132,7 @@ public final class LabGuests implements MockCloud.Guests, AutoCloseable {
 
     @Override
     public void close() {
+        HostJournals.beforeRemoving("name=" + prefix);
         containers.forEach(this::removeContainer);
         docker("network", "rm", prefix + "-public", prefix + "-private");
     }

@@ -10,6 +10,8 @@ import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
+import io.skep.plans.testing.Await;
+import io.skep.plans.testing.HostJournals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
@@ -38,6 +40,7 @@ class RealHostTest {
     private final String topology = "real" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
+        HostJournals.watch("label=io.skep.topology=" + topology);
         return new Sites(directory, topology, "lineage-1");
     }
 
@@ -126,29 +129,21 @@ class RealHostTest {
     }
 
     private void awaitReboot(Found host, String before) throws Exception {
-        for (int tries = 0; tries < 500; tries++) {
-            CommandResult output = trySsh(
-                    host,
-                    "cat /etc/machine-id; ls /root/kept >&2; systemctl show --property UserspaceTimestampMonotonic");
-            if (output.isSuccess() && !output.stdout().equals(before)) {
-                assertThat(output.stdout()).startsWith(before.substring(0, 32));
-                return;
-            }
-            Thread.sleep(200);
-        }
-        throw new AssertionError("the host did not come back from its reboot");
+        CommandResult output = Await.that("the host is back from its reboot")
+                .until(
+                        () -> trySsh(
+                                host,
+                                "cat /etc/machine-id; ls /root/kept >&2; systemctl show --property UserspaceTimestampMonotonic"),
+                        result -> result.isSuccess() && !result.stdout().equals(before));
+        assertThat(output.stdout()).startsWith(before.substring(0, 32));
     }
 
     private String ssh(Found host, String command) throws Exception {
-        for (int tries = 0; ; tries++) {
-            CommandResult output = trySsh(host, command);
-            // Exit status 255 comes from ssh itself and means that the host is still booting.
-            if (output.exitCode() != 255 || tries == 900) {
-                assertThat(output.exitCode()).as(output.stderr()).isLessThan(2);
-                return output.stdout();
-            }
-            Thread.sleep(100);
-        }
+        // Exit status 255 comes from ssh itself and means that the host is still booting.
+        CommandResult output = Await.that("the host accepts SSH")
+                .until(() -> trySsh(host, command), result -> result.exitCode() != 255);
+        assertThat(output.exitCode()).as(output.stderr()).isLessThan(2);
+        return output.stdout();
     }
 
     private CommandResult trySsh(Found host, String command) throws Exception {

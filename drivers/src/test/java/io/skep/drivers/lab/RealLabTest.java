@@ -7,6 +7,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.vm.SshReadiness;
+import io.skep.plans.testing.HostJournals;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ class RealLabTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
+        HostJournals.watch("label=io.skep.topology=" + topology);
         return new LabDriver(docker, SshReadiness.DEFAULT);
     }
 

@@ -10,6 +10,7 @@ import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.testing.Await;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -104,10 +105,11 @@ class RealPluginTest extends PoweredContract {
         Thread apply = Thread.startVirtualThread(() -> assertThatThrownBy(
                         () -> driver().create(sites().site(settings("hang")), tag))
                 .isInstanceOf(RemoteException.class));
-        while (!Files.exists(machineDirectory(tag).resolve("skep.json"))
-                || !Files.readString(machineDirectory(tag).resolve("skep.json")).contains("machine-")) {
-            Thread.sleep(20);
-        }
+        Await.that("the plugin has reported its machine")
+                .eagerly()
+                .until(
+                        () -> Files.readString(machineDirectory(tag).resolve("skep.json")),
+                        json -> json.contains("machine-"));
         MachineDirectory machine = MachineDirectory.read(machineDirectory(tag));
         ProcessHandle.of(Values.longOf(Values.entriesOf(machine.metadata(), "process"), "pid")
                         .orElseThrow())

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The context in which a step runs during an apply. Unlike a {@link ReadContext}, it allows changes to hosts.
@@ -72,34 +74,46 @@ public interface ApplyContext extends ReadContext {
     }
 
     /**
-     * Polls until the probe has a result, ignoring retryable errors.
+     * Repeats an operation until it no longer fails with a retryable error.
      *
      * @param failure names the host and what did not happen; on timeout it is reported with the last attempt's error
      */
-    default <T> T poll(Duration timeout, String failure, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
+    default <T> T retry(Duration timeout, String failure, RetryPolicy.Probe<T, RemoteException> operation)
             throws RemoteException, InterruptedException {
         Backoff backoff = backoff(timeout, Duration.ofMillis(700)).startingFaster(3);
-        RemoteException lastError;
-        do {
-            lastError = null;
+        while (true) {
             try {
-                Optional<T> result = probe.run();
-                if (result.isPresent()) {
-                    return result.get();
-                }
+                return operation.run();
             } catch (RemoteException error) {
                 if (!error.retryable()) {
                     throw error;
                 }
-                lastError = error;
+                if (!backoff.awaitNext()) {
+                    String reason = Objects.requireNonNullElse(
+                            error.getMessage(), error.getClass().getSimpleName());
+                    throw new RemoteException(failure + " " + TimeLimits.within(timeout) + ": " + reason, true, error);
+                }
             }
-        } while (backoff.awaitNext());
-        String timedOut = failure + " " + TimeLimits.within(timeout);
-        if (lastError == null) {
-            throw new RemoteException(timedOut, true);
         }
-        String reason = Objects.requireNonNullElse(
-                lastError.getMessage(), lastError.getClass().getSimpleName());
-        throw new RemoteException(timedOut + ": " + reason, true, lastError);
+    }
+
+    /**
+     * Reads a value until it is the awaited one, as {@link #retry} does. A timeout reports the last error, or describes
+     * the last value.
+     */
+    default <T> T poll(
+            Duration timeout,
+            String failure,
+            RetryPolicy.Probe<T, RemoteException> probe,
+            Predicate<T> awaited,
+            Function<T, String> description)
+            throws RemoteException, InterruptedException {
+        return retry(timeout, failure, () -> {
+            T value = probe.run();
+            if (!awaited.test(value)) {
+                throw new RemoteException(description.apply(value), true);
+            }
+            return value;
+        });
     }
 }

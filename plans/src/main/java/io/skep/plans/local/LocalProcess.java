@@ -3,6 +3,7 @@ package io.skep.plans.local;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,7 +96,10 @@ public record LocalProcess(
             InputWriter stdin = InputWriter.start(process.getOutputStream(), input.orElse(new byte[0]));
             if (!process.waitFor(TimeLimits.scale(timeout).toMillis(), TimeUnit.MILLISECONDS)) {
                 return new CommandResult(
-                        TIMED_OUT, "", args.getFirst() + " did not finish " + TimeLimits.within(timeout));
+                        TIMED_OUT,
+                        "",
+                        args.getFirst() + " did not finish " + TimeLimits.within(timeout)
+                                + Wording.lastOutput(String.join("", stderr.collected())));
             }
             int exitCode = process.exitValue();
             if (exitCode == 0 && !stdin.isFullyWritten()) {

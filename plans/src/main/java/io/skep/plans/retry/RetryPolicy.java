@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Defines how often an operation is attempted, and how long to wait between attempts. The first attempt is always made.
@@ -51,17 +52,21 @@ public record RetryPolicy(int maxAttempts, Optional<Duration> timeout, Duration 
 
     /** Returns the probe's first result, or empty if the attempts run out. An exception ends the polling. */
     public <T, E extends Exception> Optional<T> poll(Probe<Optional<T>, E> probe) throws E, InterruptedException {
+        return last(probe, Optional::isPresent);
+    }
+
+    /** Returns the first value that is the awaited one, or else the last, for the caller to report. */
+    public <T, E extends Exception> T last(Probe<T, E> probe, Predicate<T> awaited) throws E, InterruptedException {
         Backoff backoff = start();
-        Optional<T> result = probe.run();
-        while (result.isEmpty() && backoff.awaitNext()) {
-            result = probe.run();
+        T value = probe.run();
+        while (!awaited.test(value) && backoff.awaitNext()) {
+            value = probe.run();
         }
-        return result;
+        return value;
     }
 
     /** Returns whether the condition became true before the attempts ran out. An exception ends the polling. */
     public <E extends Exception> boolean await(Probe<Boolean, E> condition) throws E, InterruptedException {
-        return this.<Boolean, E>poll(() -> Optional.of(condition.run()).filter(met -> met))
-                .isPresent();
+        return last(condition, met -> met);
     }
 }

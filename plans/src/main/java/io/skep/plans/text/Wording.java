@@ -56,4 +56,13 @@ public final class Wording {
         }
         return age.toHours() >= 2 ? count(age.toHours(), "hour") : count(Math.max(0, age.toMinutes()), "minute");
     }
+
+    /** Returns ". Last output: " and the last line that a program printed, to follow a timeout. Empty if it printed none. */
+    public static String lastOutput(String output) {
+        return output.strip()
+                .lines()
+                .reduce((_, line) -> line)
+                .map(line -> ". Last output: " + line.strip())
+                .orElse("");
+    }
 }

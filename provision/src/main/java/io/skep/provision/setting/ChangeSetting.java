@@ -17,6 +17,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SettingCall.Answer;
 import io.skep.provision.ssh.auth.LoginRejectedException;
+import io.skep.swarm.document.ErrorText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -162,17 +163,20 @@ public record ChangeSetting(
     /** Reverts the trial through the open connection, or waits for the host's timer if that no longer works. */
     private static String revert(ApplyContext context, Connection host, String trial) throws InterruptedException {
         Backoff backoff = context.backoff(Duration.ofSeconds(SettingCall.TRIAL_SECONDS + 30), Duration.ofSeconds(15));
+        String lastError;
         do {
             try {
                 int status = host.run(endTrial("revert", trial)).exitCode();
                 if (status == 0 || status == ALREADY_REVERTED) {
                     return "The change was undone.";
                 }
-            } catch (RemoteException _) {
+                lastError = "undoing it exited with " + status;
+            } catch (RemoteException e) {
+                lastError = ErrorText.of(e);
                 context.progress("waiting for the host to undo the change");
             }
         } while (backoff.awaitNext());
-        return "The host's timer should have undone the change, but skep still cannot log in.";
+        return "The host's timer should have undone the change, but skep still cannot log in (" + lastError + ").";
     }
 
     private static Command endTrial(String outcome, String trial) {

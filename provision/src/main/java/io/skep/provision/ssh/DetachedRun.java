@@ -6,6 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,8 @@ final class DetachedRun {
         if (!remaining.isPositive()) {
             throw RemoteException.outcomeUnknown(
                             "a command on " + host + " did not finish " + TimeLimits.within(command.timeout())
-                                    + " and is still running. The next apply reattaches to it")
+                                    + " and is still running. The next apply reattaches to it"
+                                    + Wording.lastOutput(output.text()))
                     .advising(TimeLimits.raise());
         }
         // Only output proves that the command has started. Starting it again is harmless.

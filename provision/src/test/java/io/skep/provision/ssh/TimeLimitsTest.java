@@ -80,7 +80,8 @@ class TimeLimitsTest {
 
         assertThat(output)
                 .contains("remote command: exit 0", "local program: exit 0", "exempt program: exit 124")
-                .contains("no join within 9000 s (SKEP_TIMEOUT_FACTOR raises this limit) after 150 minutes")
+                .contains(
+                        "no join within 9000 s (SKEP_TIMEOUT_FACTOR raises this limit): it is pending after 150 minutes")
                 .contains("timeout 18000 systemctl restart", "$(seq 1 6000)");
     }
 
@@ -108,7 +109,7 @@ class TimeLimitsTest {
             FakeHostContext context = new FakeHostContext(directory);
             Instant start = context.now();
             try {
-                context.poll(Duration.ofSeconds(90), "no join", Optional::empty);
+                context.poll(Duration.ofSeconds(90), "no join", () -> "pending", _ -> false, state -> "it is " + state);
             } catch (RemoteException e) {
                 System.out.println(e.getMessage() + " after "
                         + Duration.between(start, context.now()).toMinutes() + " minutes");

@@ -3,6 +3,7 @@ package io.skep.provision.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.resource.Address;
+import io.skep.plans.testing.Await;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -121,10 +122,7 @@ class HandshakeTest {
     /** Waits until several more requests succeed with the current certificates. */
     private static void awaitMoreResponses(AtomicInteger answered) throws InterruptedException {
         int target = answered.get() + 5;
-        for (int tries = 0; tries < 1000 && answered.get() < target; tries++) {
-            Thread.sleep(10);
-        }
-        assertThat(answered.get()).isGreaterThanOrEqualTo(target);
+        Await.that(target + " requests have succeeded").eagerly().until(answered::get, count -> count >= target);
     }
 
     private void applyCa(String rotation) throws Exception {

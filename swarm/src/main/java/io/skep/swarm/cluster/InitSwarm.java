@@ -62,10 +62,11 @@ public record InitSwarm(
         Membership membership = context.poll(
                 LEADER_TIMEOUT,
                 host.label() + ": the new swarm did not elect a leader",
-                () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.isManager()
-                                && !current.isLeaderless()
-                                && !current.cluster().isRotatingRoot()));
+                () -> Membership.of(engine),
+                current -> current.isManager()
+                        && !current.isLeaderless()
+                        && !current.cluster().isRotatingRoot(),
+                Membership::describe);
         Optional<String> foreignReason =
                 OwnerLabels.unmanagedReason(membership.cluster().labels(), context.ownership());
         if (foreignReason.isPresent()) {

@@ -6,6 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
@@ -93,25 +94,29 @@ final class SwarmCa {
         List<String> lateNodes = new ArrayList<>();
         try {
             return context.poll(
-                    ROTATION_TIMEOUT,
-                    "the swarm's new root certificate did not reach every node",
-                    () -> Managers.executeOnce(context, manager -> pollRotation(manager, downNodes, lateNodes)));
+                            ROTATION_TIMEOUT,
+                            "the swarm's new root certificate did not reach every node",
+                            () -> Managers.executeOnce(context, manager -> pollRotation(manager, downNodes, lateNodes)),
+                            Optional::isPresent,
+                            _ -> !downNodes.isEmpty()
+                                    ? String.join(", ", downNodes) + (downNodes.size() == 1 ? " is down" : " are down")
+                                    : lateNodes.isEmpty()
+                                            ? "the swarm is still rotating it"
+                                            : "it is still missing on " + String.join(", ", lateNodes))
+                    .orElseThrow();
         } catch (RemoteException timeout) {
             if (downNodes.isEmpty() && lateNodes.isEmpty()) {
                 throw timeout;
             } else if (downNodes.isEmpty()) {
-                throw new RemoteException(
-                                timeout.getMessage() + ": it is still missing on " + String.join(", ", lateNodes),
-                                false,
-                                timeout)
+                throw new RemoteException(ErrorText.of(timeout), false, timeout)
                         .advising(NextStep.manual(
                                 "Free space on those hosts if their disks are full, or see their engines' logs."));
             }
             throw new RemoteException(
-                    timeout.getMessage() + ": " + String.join(", ", downNodes)
+                    ErrorText.of(timeout)
                             + (downNodes.size() == 1
-                                    ? " is down. Bring it back online or remove it."
-                                    : " are down. Bring them back online or remove them.")
+                                    ? ". Bring it back online or remove it."
+                                    : ". Bring them back online or remove them.")
                             + " Until then, the swarm trusts both the old and the new certificate",
                     false, // Another attempt would only wait as long again.
                     timeout);

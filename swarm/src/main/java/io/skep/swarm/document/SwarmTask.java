@@ -1,6 +1,7 @@
 package io.skep.swarm.document;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** A task, as a manager reports it. A field that the document does not have is an empty string or zero. */
@@ -178,6 +180,16 @@ public record SwarmTask(JsonNode json) {
                 .filter(attachment -> attachment.at("/Network/ID").asString("").equals(networkId))
                 .flatMap(attachment -> ObservedValues.texts(attachment.path("Addresses")).stream())
                 .toList();
+    }
+
+    /** Returns the states of tasks as a clause for messages. */
+    public static String describe(List<SwarmTask> tasks) {
+        return tasks.stream()
+                .collect(Collectors.groupingBy(SwarmTask::state, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(state -> Wording.count(state.getValue(), "task") + " in the state " + state.getKey())
+                .collect(Collectors.joining(", ", "the managers list ", ""));
     }
 
     static Optional<Instant> time(JsonNode text) {

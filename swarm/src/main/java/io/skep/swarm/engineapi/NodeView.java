@@ -84,6 +84,12 @@ public record NodeView(ObjectNode json) {
         return isReady() && (!isManager() || isReachable());
     }
 
+    /** Returns the node's state and role as a clause for messages. */
+    public String describe() {
+        return "the managers list " + displayName() + " as a " + role() + " that is " + state()
+                + (isRaftMember() ? ", and as a Raft member that is " + text("/ManagerStatus/Reachability") : "");
+    }
+
     /** Returns the IP address from which the node connects to the managers. */
     public String address() {
         return text("/Status/Addr");

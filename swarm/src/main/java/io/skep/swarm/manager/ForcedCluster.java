@@ -10,7 +10,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -67,8 +66,9 @@ public final class ForcedCluster {
         return context.poll(
                 Duration.ofMinutes(3),
                 host.label() + ": the swarm still has no leader",
-                () -> Optional.of(Membership.of(engine))
-                        .filter(current -> current.isManager() && !current.isLeaderless()));
+                () -> Membership.of(engine),
+                current -> current.isManager() && !current.isLeaderless(),
+                Membership::describe);
     }
 
     /** Returns the part of the swarm's stored spec that the request needs. */

@@ -267,10 +267,8 @@ public final class Managers {
     public static <T> T execute(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
         try {
-            return context.poll(
-                    ELECTION_TIMEOUT,
-                    "no swarm manager completed the request",
-                    () -> Optional.of(executeOnce(context, operation)));
+            return context.retry(
+                    ELECTION_TIMEOUT, "no swarm manager completed the request", () -> executeOnce(context, operation));
         } catch (RemoteException failure) {
             throw failure.retryable() && find(context) instanceof SearchResult.Unavailable unavailable
                     ? failure.advising(unavailable.nextSteps())

@@ -86,6 +86,13 @@ public record Membership(
         return error.isEmpty() ? state : state + ": " + error;
     }
 
+    /** Returns the state and the role as a clause for messages. */
+    public String describe() {
+        return (isLeaderless() ? "it is a manager without a leader, and " : isManager ? "it is a manager, and " : "")
+                + (cluster.isRotatingRoot() ? "the root certificate is being rotated, and " : "")
+                + "its swarm state is " + describeState();
+    }
+
     public boolean isInactive() {
         return state.equals(INACTIVE);
     }
@@ -137,10 +144,8 @@ public record Membership(
     public static Optional<Membership> beforeLeaving(ApplyContext context, Address host) throws InterruptedException {
         Duration timeout = isExpectedToRespond(context, host) ? RECONNECT_TIMEOUT : Duration.ZERO;
         try {
-            return Optional.of(context.poll(
-                    timeout,
-                    host.label() + ": the host did not respond",
-                    () -> Optional.of(of(HostEngines.reader(context, host)))));
+            return Optional.of(context.retry(
+                    timeout, host.label() + ": the host did not respond", () -> of(HostEngines.reader(context, host))));
         } catch (RemoteException e) {
             context.progress(
                     host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));

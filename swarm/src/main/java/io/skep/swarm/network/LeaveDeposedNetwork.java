@@ -52,7 +52,9 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
             context.poll(
                     TIMEOUT,
                     "A service did not detach from network " + dockerName(),
-                    () -> Managers.executeOnce(context, manager -> checkUpdateCompleted(manager, service)));
+                    () -> Managers.executeOnce(context, manager -> runningUpdate(manager, service)),
+                    Optional::isEmpty,
+                    updating -> "service " + updating.orElseThrow().name() + " is still updating");
         }
         return Entries.NONE;
     }
@@ -103,12 +105,13 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
         return spec;
     }
 
-    private Optional<Boolean> checkUpdateCompleted(EngineApi manager, String id)
+    /** Returns the service while it is updating. */
+    private Optional<SwarmService> runningUpdate(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
         Optional<SwarmService> service = SwarmService.find(manager, id);
         return switch (service.map(SwarmService::updateState).orElse("")) {
-            case "updating" -> Optional.empty();
-            case "", "completed" -> Optional.of(true);
+            case "updating" -> service;
+            case "", "completed" -> Optional.empty();
             case String state ->
                 throw new RemoteException(
                         "Service " + service.get().name() + " did not detach from the deposed network " + dockerName()

@@ -62,10 +62,10 @@ final class NetworkRemover {
         String name = ObjectNames.dockerName(address);
         List<String> removed = new ArrayList<>();
         boolean detached = timeout.equals(ROLLING_UPDATE_TIMEOUT);
-        context.poll(
+        context.retry(
                 timeout,
                 "Network " + name + " could not be removed",
-                () -> Optional.of(Managers.executeOnce(context, manager -> {
+                () -> Managers.executeOnce(context, manager -> {
                     List<String> ids = Networks.findAll(manager, context, address).stream()
                             .map(SwarmNetwork::id)
                             .filter(shouldRemove)
@@ -75,7 +75,7 @@ final class NetworkRemover {
                     }
                     removed.addAll(ids);
                     return true;
-                })));
+                }));
         for (String id : removed) {
             awaitRemovalOnNodes(context, name, id);
         }
@@ -126,10 +126,9 @@ final class NetworkRemover {
             context.poll(
                     NODE_TIMEOUT,
                     node.label() + ": the network still exists",
-                    () -> SwarmNetwork.find(HostEngines.reader(context, node), id)
-                                    .isPresent()
-                            ? Optional.empty()
-                            : Optional.of(true));
+                    () -> SwarmNetwork.find(HostEngines.reader(context, node), id),
+                    Optional::isEmpty,
+                    _ -> "its engine lists it as " + id);
         } catch (RemoteException error) {
             // A node that is unreachable, or that keeps the network for a standalone container, must not block the
             // removal.

@@ -50,7 +50,9 @@ public record ForceNewCluster(
         Membership before = context.poll(
                 TIMEOUT,
                 host.label() + ": the engine does not report that it is a manager",
-                () -> Optional.of(requireUnlocked(Membership.of(engine))).filter(Membership::isManager));
+                () -> requireUnlocked(Membership.of(engine)),
+                Membership::isManager,
+                Membership::describe);
         requireExpectedNode(before);
         if (before.isLeaderless()) {
             requireNotAutolocked(context, engine);

@@ -11,7 +11,6 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Removes the nodes that can no longer rejoin a recovered swarm, so that no stale entries remain. These are the other
@@ -44,10 +43,10 @@ public record RemoveLostNodes(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, host);
-        context.poll(
+        context.retry(
                 TIMEOUT,
                 host.label() + ": the lost nodes were not removed from the node list",
-                () -> Optional.of(removeNodes(context, engine)));
+                () -> removeNodes(context, engine));
         return Entries.NONE;
     }
 

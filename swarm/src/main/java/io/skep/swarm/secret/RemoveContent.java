@@ -38,14 +38,13 @@ public record RemoveContent(Address address) implements ObjectStep {
         if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
             return Entries.NONE;
         }
-        return context.poll(
+        return context.retry(
                 TIMEOUT,
                 "The " + address.kind() + " " + ObjectNames.dockerName(address) + " is still in use",
                 () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId)));
     }
 
-    private static Optional<Entries> tryRemove(
-            EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
+    private static Entries tryRemove(EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
         for (SwarmContent version : SwarmContent.list(manager, kind)) {
@@ -59,6 +58,6 @@ public record RemoveContent(Address address) implements ObjectStep {
                 }
             }
         }
-        return Optional.of(Entries.NONE);
+        return Entries.NONE;
     }
 }

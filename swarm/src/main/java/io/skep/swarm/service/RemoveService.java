@@ -9,6 +9,7 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,9 @@ public record RemoveService(Address address) implements ObjectStep {
             context.poll(
                     TIMEOUT,
                     "Tasks of the removed service " + dockerName() + " did not stop",
-                    () -> Managers.executeOnce(context, manager -> checkTasksStopped(manager, id.get())));
+                    () -> Managers.executeOnce(context, manager -> activeTasks(manager, id.get())),
+                    List::isEmpty,
+                    SwarmTask::describe);
         }
         return Entries.NONE;
     }
@@ -59,17 +62,20 @@ public record RemoveService(Address address) implements ObjectStep {
         return id;
     }
 
-    private Optional<Boolean> checkTasksStopped(EngineApi manager, String id)
-            throws RemoteException, InterruptedException {
+    private List<SwarmTask> activeTasks(EngineApi manager, String id) throws RemoteException, InterruptedException {
         // The engine rejects a filter on a service that was removed, so the tasks are found by the prefix of their
         // names.
-        Set<String> busyNodes = SwarmTask.matching(manager, Map.of("name", List.of(dockerName() + "."))).stream()
+        List<SwarmTask> tasks = SwarmTask.matching(manager, Map.of("name", List.of(dockerName() + "."))).stream()
                 .filter(task -> task.serviceId().equals(id) && !task.hasEnded())
-                .map(SwarmTask::nodeId)
-                .collect(Collectors.toSet());
+                .toList();
+        if (tasks.isEmpty()) {
+            return tasks;
+        }
         // The swarm lists the tasks of a node that is down as running until the node returns.
-        boolean hasActiveTasks = !busyNodes.isEmpty()
-                && manager.nodes().stream().anyMatch(node -> busyNodes.contains(node.id()) && !node.isDown());
-        return hasActiveTasks ? Optional.empty() : Optional.of(true);
+        Set<String> liveNodes = manager.nodes().stream()
+                .filter(node -> !node.isDown())
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+        return tasks.stream().filter(task -> liveNodes.contains(task.nodeId())).toList();
     }
 }

@@ -31,18 +31,18 @@ public record RemoveVolume(Address address) implements ObjectStep {
             return Entries.NONE;
         }
         String name = dockerName();
-        return context.poll(
+        return context.retry(
                 TIMEOUT,
                 "Volume " + name + " could not be removed",
                 () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, name)));
     }
 
-    private static Optional<Entries> tryRemove(EngineApi manager, ApplyContext context, String name)
+    private static Entries tryRemove(EngineApi manager, ApplyContext context, String name)
             throws RemoteException, InterruptedException {
         Optional<SwarmVolume> existing =
                 SwarmVolume.named(manager, name).filter(volume -> volume.isLabeledBy(context.ownership()));
         if (existing.isEmpty()) {
-            return Optional.of(Entries.NONE);
+            return Entries.NONE;
         }
         SwarmVolume.setAvailability(manager, name, "drain");
         SwarmVolume drained = SwarmVolume.named(manager, name).orElse(existing.get());
@@ -58,6 +58,6 @@ public record RemoveVolume(Address address) implements ObjectStep {
                     : error;
         }
         // The storage plugin removes the volume asynchronously, so poll again.
-        return Optional.empty();
+        throw new RemoteException("its storage plugin has not removed it yet", true);
     }
 }

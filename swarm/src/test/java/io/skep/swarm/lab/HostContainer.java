@@ -2,15 +2,18 @@ package io.skep.swarm.lab;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.skep.plans.local.LinuxCapabilities;
+import io.skep.plans.testing.HostJournals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -48,6 +51,16 @@ final class HostContainer extends GenericContainer<HostContainer> {
         return image;
     }
 
+    @Override
+    protected void containerIsCreated(String id) {
+        HostJournals.watch("id=" + id);
+    }
+
+    @Override
+    protected void containerIsStopping(InspectContainerResponse container) {
+        HostJournals.beforeRemoving("id=" + container.getId());
+    }
+
     String address() {
         return Objects.requireNonNull(
                 getContainerInfo()
@@ -63,6 +76,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
     private static void configureContainer(CreateContainerCmd command, String hostname) {
         List<Volume> volumes = List.of(new Volume("/var/lib/docker"), new Volume("/var/lib/containerd"));
         command.withHostName(hostname)
+                .withName(hostname + "-" + UUID.randomUUID().toString().substring(0, 8))
                 .withStopSignal("SIGRTMIN+3")
                 .withVolumes(volumes)
                 .withHostConfig(new UnmaskedHostConfig()

@@ -1,6 +1,7 @@
 package io.skep.swarm.lab;
 
 import com.github.dockerjava.api.exception.NotFoundException;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,13 +39,14 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
             lab.hosts.firstEntry().getValue().container().copyFileFromContainer(ARCHIVE, archive.toString());
             for (DockerHost host : lab.hosts.values()) {
                 host.sh(WAIT_FOR_BOOT);
-                lab.awaitEngine(host);
+                Await.that("the engine on " + host.name() + " runs")
+                        .untilAsserted(() -> host.shOrFail("docker version"));
                 host.container().copyFileToContainer(MountableFile.forHostPath(archive), ARCHIVE);
                 host.shOrFail("docker import " + ARCHIVE + " busybox:1 && docker tag busybox:1 busybox:2");
             }
             Files.delete(archive);
             return lab;
-        } catch (IOException | InterruptedException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
             lab.stop();
             throw e;
         }
@@ -78,16 +80,5 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
         } finally {
             host.remove();
         }
-    }
-
-    private void awaitEngine(DockerHost host) throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            if (host.sh("docker version").isSuccess()) {
-                return;
-            }
-            Thread.sleep(200);
-        }
-        throw new IOException("the engine on " + host.name() + " did not start: "
-                + host.sh("journalctl -u docker --no-pager | tail -20").stdout());
     }
 }

@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,9 +116,7 @@ class AutolockedSwarmTest {
 
     private void startLocked(String host, String verb) throws Exception {
         example.lab().exec(host, "systemctl", verb, "docker");
-        Lab.await(
-                host + " is locked",
-                () -> info(host, "{{.Swarm.LocalNodeState}}").equals("locked"));
+        Await.that(host + " is locked").until(() -> info(host, "{{.Swarm.LocalNodeState}}"), "locked"::equals);
     }
 
     private String unlockKey() throws InterruptedException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,9 +130,11 @@ class AwsTest {
     void resumes_an_apply_that_was_killed_while_creating_instances() throws Exception {
         assertThat(skep.succeed("plan")).contains("host.worker[1] will be created");
         RunningProcess killed = skep.start("apply", "-auto-approve");
-        while (killed.process().isAlive() && lab.hosts().size() < 3) {
-            Thread.sleep(100);
-        }
+        Await.that("three instances exist")
+                .within(Duration.ofMinutes(20))
+                .until(
+                        lab::hosts,
+                        hosts -> hosts.size() >= 3 || !killed.process().isAlive());
         assertThat(killed.process().isAlive()).as(killed.text()).isTrue();
         killed.process().destroyForcibly().waitFor();
 
@@ -205,7 +208,7 @@ class AwsTest {
         SortedMap<String, String> nodes = lab.nodes("manager-1");
         assertThat(nodes.keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(nodes.values()).allMatch(node -> node.startsWith("Ready Active"));
-        assertThat(lab.awaitReplicas("manager-1", "web", "5/5")).isEqualTo("5/5");
+        lab.awaitReplicas("manager-1", "web", "5/5");
         assertThat(lab.hosts()).hasSameSizeAs(HOSTS);
         Result plan = skep.run("plan", "-detailed-exitcode");
         assertThat(plan.exitCode()).as(plan.text()).isZero();

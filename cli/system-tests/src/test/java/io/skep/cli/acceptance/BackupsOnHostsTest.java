@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -118,11 +119,11 @@ class BackupsOnHostsTest {
             assertThat(skep.run("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD)
                             .text())
                     .contains("already has snapshots", "skep volume restore db");
-            Lab.await(
-                    "the timer has cleared the failure",
-                    Duration.ofMinutes(3),
-                    () -> !shell(lab, "ls /var/lib/skep/timers/volume-db.backup")
-                            .contains("failure"));
+            Await.that("the timer has cleared the failure")
+                    .within(Duration.ofMinutes(3))
+                    .until(
+                            () -> shell(lab, "ls /var/lib/skep/timers/volume-db.backup"),
+                            files -> !files.contains("failure"));
         } finally {
             lab.removeAll();
         }
@@ -134,13 +135,13 @@ class BackupsOnHostsTest {
                 printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { touch /srv/held; sleep 999; }' > /usr/local/bin/restic
                 chmod +x /usr/local/bin/restic
                 systemd-run --quiet --unit held sh /etc/skep/timers/volume-db.backup now""");
-        Lab.await("the backup holds the data", () -> shell(lab, "ls /srv").contains("held"));
+        Await.that("the backup holds the data").until(() -> shell(lab, "ls /srv"), files -> files.contains("held"));
         shell(lab, "systemctl restart docker");
         for (String service : List.of("db-true", "db-false")) {
-            Lab.await(
-                    service + " has tried to start",
-                    () -> String.join("", shell(lab, "docker service ps --no-trunc " + service + " 2>&1 || :"))
-                            .contains("_data"));
+            Await.that(service + " has tried to start")
+                    .until(
+                            () -> String.join("", shell(lab, "docker service ps --no-trunc " + service + " 2>&1 || :")),
+                            tasks -> tasks.contains("_data"));
         }
         assertThat(shell(lab, "docker ps -q")).isEmpty();
         assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
@@ -152,10 +153,9 @@ class BackupsOnHostsTest {
     }
 
     private static void awaitServices(Lab lab) throws Exception {
-        Lab.await(
-                "both services run",
-                Duration.ofMinutes(3),
-                () -> shell(lab, "docker ps -q").size() == 2);
+        Await.that("both services run")
+                .within(Duration.ofMinutes(3))
+                .until(() -> shell(lab, "docker ps --format {{.Names}}"), tasks -> tasks.size() == 2);
     }
 
     private static List<String> shell(Lab lab, String script) throws InterruptedException {

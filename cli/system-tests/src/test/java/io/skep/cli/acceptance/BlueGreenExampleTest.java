@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,12 +76,12 @@ class BlueGreenExampleTest {
         example.edit("replicas          = 2", "replicas = each.key == \"green\" ? 0 : 2");
         example.skep().succeed("apply", "-auto-approve", "-var=blue=3");
         String preview = example.skep().succeed("output", "-raw", "preview_url").strip();
-        Lab.await(
-                "the last green task has stopped",
-                () -> new LocalCommand(root, "curl", "-s", "--noproxy", "*", preview)
-                        .run()
-                        .text()
-                        .contains("503"));
+        Await.that("the last green task has stopped")
+                .until(
+                        () -> new LocalCommand(root, "curl", "-s", "--noproxy", "*", preview)
+                                .run()
+                                .text(),
+                        page -> page.contains("503"));
 
         try (HttpTraffic traffic = new HttpTraffic(url("worker-2"))) {
             Result refused = example.skep().run("apply", "-auto-approve", "-var=live=green", "-var=blue=3");
@@ -97,8 +98,8 @@ class BlueGreenExampleTest {
     void a_restarted_proxy_learns_the_live_color() throws Exception {
         example.lab().exec("worker-1", "sh", "-c", "docker rm --force $(docker ps -q --filter name=haproxy-proxy)");
 
-        Lab.await(
-                "the new proxy answers", () -> HttpTraffic.get(url("worker-1")).equals(List.of("blue, release 3")));
+        Await.that("the new proxy answers")
+                .until(() -> HttpTraffic.get(url("worker-1")), List.of("blue, release 3")::equals);
     }
 
     private void assertEveryNodeServes(String page) throws InterruptedException {

@@ -157,7 +157,7 @@ class BundleTest {
         site.skep().succeed("apply", "-auto-approve");
 
         Lab lab = site.lab();
-        assertThat(lab.awaitReplicas("alpha", "every", "2/2")).isEqualTo("2/2");
+        lab.awaitReplicas("alpha", "every", "2/2");
         assertThat(lab.exec("alpha", "readlink", "/usr/bin/dockerd"))
                 .containsExactly("/usr/local/libexec/skep-docker/current/dockerd");
         assertThat(lab.exec("beta", "apt-mark", "showhold")).contains("docker.io");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,10 +179,9 @@ class CertificatesTest {
 
     private static void awaitMoreResponses(RunningProcess client) throws InterruptedException {
         int targetLength = client.text().length() + 400;
-        for (int tries = 0; tries < 300 && client.text().length() < targetLength; tries++) {
-            Thread.sleep(100);
-        }
-        assertThat(client.text().length()).as(client.text()).isGreaterThanOrEqualTo(targetLength);
+        Await.that("the client gets more responses")
+                .eagerly()
+                .until(client::text, text -> text.length() >= targetLength);
     }
 
     private String containerStatus() throws InterruptedException {

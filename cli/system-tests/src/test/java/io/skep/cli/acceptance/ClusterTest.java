@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -194,14 +195,10 @@ class ClusterTest {
     }
 
     private void awaitNodeState(String host, String state) throws InterruptedException {
-        String current = "";
-        for (int second = 0; second < 60 && !current.equals(state); second++) {
-            Thread.sleep(1000);
-            current = example.lab()
-                    .exec(host, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}")
-                    .getFirst();
-        }
-        assertThat(current).isEqualTo(state);
+        Await.that(host + " is " + state)
+                .until(
+                        () -> example.lab().exec(host, "docker", "info", "--format", "{{.Swarm.LocalNodeState}}"),
+                        List.of(state)::equals);
     }
 
     private void generateCustomCa() throws InterruptedException {

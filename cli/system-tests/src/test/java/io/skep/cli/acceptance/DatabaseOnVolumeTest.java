@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.acceptance.LocalCommand.RunningProcess;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,7 +215,7 @@ class DatabaseOnVolumeTest {
         while (killAtNewStep(killedAt)) {
             assertThat(killedAt).hasSizeLessThan(120);
             // A plan rightly refuses a host that does not answer, and the last apply may have just created one.
-            Lab.await("every running host listens for SSH", DatabaseOnVolumeTest::hostsHaveBooted);
+            Await.that("every running host listens for SSH").untilAsserted(DatabaseOnVolumeTest::assertHostsHaveBooted);
         }
 
         assertThat(killedAt)
@@ -225,14 +226,12 @@ class DatabaseOnVolumeTest {
         skep.succeed("plan", "-detailed-exitcode");
     }
 
-    private static boolean hostsHaveBooted() throws InterruptedException {
+    private static void assertHostsHaveBooted() throws InterruptedException {
         for (String machine : machines()) {
-            if (lab.docker("exec", machine, "cat", "/proc/net/tcp").stream()
-                    .noneMatch(socket -> socket.contains(":0016 00000000:0000 0A"))) {
-                return false;
-            }
+            assertThat(lab.docker("exec", machine, "cat", "/proc/net/tcp"))
+                    .as("the sockets of %s", machine)
+                    .anyMatch(socket -> socket.contains(":0016 00000000:0000 0A"));
         }
-        return true;
     }
 
     /** Returns false if the apply completed, because it reached no point at which it has not been killed yet. */
@@ -308,7 +307,7 @@ class DatabaseOnVolumeTest {
         String program = Path.of(System.getProperty("skep.home"), "target/seaweedfs/bin/weed")
                 .toString();
         RunningProcess server = new LocalCommand(directory, (program + " " + flags).split(" ", -1)).start();
-        Lab.await("SeaweedFS has started", () -> server.text().contains("Start Seaweed S3 API Server"));
+        Await.that("SeaweedFS has started").until(server::text, log -> log.contains("Start Seaweed S3 API Server"));
         return server.process();
     }
 

@@ -3,9 +3,11 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -261,28 +263,26 @@ class DisasterTest {
     }
 
     private void assertTaskReadsSecret(String host) throws InterruptedException {
-        String secret = "";
-        for (int second = 0; second < 60 && !secret.equals("canary"); second++) {
-            Thread.sleep(1000);
-            secret = String.join(
-                    "",
-                    example.lab()
-                            .exec(
-                                    host,
-                                    "sh",
-                                    "-c",
-                                    "for task in $(docker ps -q --filter name=^web); do docker exec $task cat"
-                                            + " /run/secrets/db && break; done; true"));
-        }
-        assertThat(secret).as(host).isEqualTo("canary");
+        Await.that("a task on " + host + " reads the secret")
+                .until(
+                        () -> String.join(
+                                "",
+                                example.lab()
+                                        .exec(
+                                                host,
+                                                "sh",
+                                                "-c",
+                                                "for task in $(docker ps -q --filter name=^web); do docker exec $task cat"
+                                                        + " /run/secrets/db && break; done; true")),
+                        "canary"::equals);
     }
 
     private void waitForNoLeader() throws InterruptedException {
-        String error = "";
-        for (int second = 0; second < 90 && !error.contains("leader"); second++) {
-            Thread.sleep(1000);
-            error = String.join("", example.lab().exec("one", "docker", "info", "--format", "{{.Swarm.Error}}"));
-        }
-        assertThat(error).contains("leader");
+        Await.that("the swarm has lost its leader")
+                .within(Duration.ofMinutes(5))
+                .until(
+                        () -> String.join(
+                                "", example.lab().exec("one", "docker", "info", "--format", "{{.Swarm.Error}}")),
+                        error -> error.contains("leader"));
     }
 }

@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.Await;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -172,9 +173,8 @@ class FirewallPacketsTest {
         lab.docker("restart", "packets-alpha");
         awaitService();
         assertClosedToOutside();
-        Lab.await(
-                "the timer undoes the trial",
-                () -> probe("outside", "10.229.77.20", 22).contains("22 open"));
+        Await.that("the timer undoes the trial")
+                .until(() -> probe("outside", "10.229.77.20", 22), ports -> ports.contains("22 open"));
 
         example.edit(WORKER, NO_ROLE);
         skep.succeed("apply", "-auto-approve");
@@ -213,15 +213,14 @@ class FirewallPacketsTest {
                 nft 'add table inet probe; add chain inet probe input { type filter hook input priority -5; }
                   add rule inet probe input udp dport 546 counter'
                 """);
-        Lab.await("a reply from a global address arrives", () -> {
+        Await.that("a reply from a global address arrives").untilAsserted(() -> {
             sh("outside", """
                     perl -MSocket=:all -e 'socket(S, AF_INET6, SOCK_DGRAM, 0)
                       && bind(S, pack_sockaddr_in6(547, inet_pton(AF_INET6, "fd77::30")))
                       && send(S, "reply", 0, pack_sockaddr_in6(546, inet_pton(AF_INET6, "fe80::10"), shift)) or die $!' \\
                       "$(cat /sys/class/net/eth0/ifindex)"
                     """);
-            return sh("alpha", "nft list table inet probe").stream()
-                    .anyMatch(line -> line.matches(".*packets [1-9].*"));
+            assertThat(sh("alpha", "nft list table inet probe")).anyMatch(line -> line.matches(".*packets [1-9].*"));
         });
 
         List<String> engine = sh("alpha", "echo '# earlier' >> /etc/skep/firewall/control; pidof dockerd");
@@ -248,23 +247,23 @@ class FirewallPacketsTest {
     }
 
     private void assertContainersReachTheOverlayAndTheOutside() throws Exception {
-        assertThat(lab.awaitReplicas("alpha", "web", "2/2")).isEqualTo("2/2");
+        lab.awaitReplicas("alpha", "web", "2/2");
         String remote = sh(
                         "beta",
                         "docker inspect -f '{{.NetworkSettings.Networks.inside.IPAddress}}' $(docker ps -qf name=web)")
                 .getFirst();
         String inTask = "docker exec $(docker ps -qf name=web) busybox ";
         // A node learns a remote task's address by gossip, some time after the task runs.
-        Lab.await(
-                "a task answers across the overlay",
-                () -> sh("alpha", inTask + "ping -c 1 -w 2 " + remote + " || true").stream()
+        Await.that("a task answers across the overlay")
+                .untilAsserted(() -> assertThat(sh("alpha", inTask + "ping -c 1 -w 2 " + remote + " || true"))
                         .anyMatch(line -> line.contains("bytes from")));
         assertThat(sh("alpha", inTask + "sh -c 'sleep 2 | timeout 5 nc 10.229.77.30 22 || true'"))
                 .anyMatch(line -> line.startsWith("SSH-2.0"));
     }
 
     private void awaitService() throws Exception {
-        Lab.await("the service answers", () -> probe("outside", ALPHA, 8080).contains("8080 open"));
+        Await.that("the service answers")
+                .until(() -> probe("outside", ALPHA, 8080), ports -> ports.contains("8080 open"));
         // Without IPVS the engine sets up no routing mesh, so add the address translation that it would.
         sh("alpha", """
                 set -e

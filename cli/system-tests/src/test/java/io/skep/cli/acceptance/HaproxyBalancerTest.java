@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,13 +72,13 @@ class HaproxyBalancerTest {
     @Test
     @Order(1)
     void a_new_host_gets_requests_until_it_fails_its_check_and_no_request_fails() throws Exception {
-        Lab.await("a is up", () -> replies(url).equals(List.of("a")));
+        Await.that("a is up").until(() -> replies(url), List.of("a")::equals);
         try (HttpTraffic traffic = new HttpTraffic(url + "/")) {
             traffic.awaitReplies();
             example.edit("toset([\"a\"])", "toset([\"a\", \"b\"])");
             example.skep().succeed("apply", "-auto-approve");
-            Lab.await("HTTP reaches both", () -> replies(url).equals(List.of("a", "b")));
-            Lab.await("TCP reaches both", () -> replies(url + ":81").equals(List.of("a", "b")));
+            Await.that("HTTP reaches both").until(() -> replies(url), List.of("a", "b")::equals);
+            Await.that("TCP reaches both").until(() -> replies(url + ":81"), List.of("a", "b")::equals);
             example.skep().succeed("plan", "-detailed-exitcode");
 
             example.lab().exec("b", "systemctl", "stop", "web");

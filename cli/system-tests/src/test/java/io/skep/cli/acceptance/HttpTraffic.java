@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,9 +41,10 @@ final class HttpTraffic implements AutoCloseable {
     /** Waits for thirty more replies, and asserts that no request has failed since the start. */
     void awaitReplies() throws Exception {
         int expected = replies().size() + 30;
-        Lab.await(
-                "more replies",
-                () -> replies().size() >= expected || !poller.failures().isEmpty());
+        Await.that(expected + " replies have arrived")
+                .until(
+                        () -> replies().size(),
+                        count -> count >= expected || !poller.failures().isEmpty());
         assertThat(poller.failures()).as("failed requests").isEmpty();
     }
 

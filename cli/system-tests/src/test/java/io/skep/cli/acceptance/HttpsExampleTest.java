@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -55,7 +56,7 @@ class HttpsExampleTest {
 
         String tryIt = example.skep().succeed("output", "-raw", "try_it");
         Shell shell = new Shell(example.directory(), Map.of("no_proxy", "*"));
-        Lab.await("Caddy has its certificate", () -> shell.succeed(tryIt).equals("Hello over HTTPS\n"));
+        Await.that("Caddy has its certificate").until(() -> shell.succeed(tryIt), "Hello over HTTPS\n"::equals);
         assertThat(HttpTraffic.get("http://" + DOMAIN + "/", curlOptions("--location")))
                 .containsExactly("Hello over HTTPS");
         example.skep().succeed("plan", "-detailed-exitcode");

@@ -206,9 +206,7 @@ class ImageBuildTest {
 
     private void killApplyAt(String progress) throws InterruptedException {
         LocalCommand.RunningProcess apply = skep().start("apply", "-auto-approve", "-json");
-        while (!apply.text().contains(progress) && apply.process().isAlive()) {
-            Thread.sleep(20);
-        }
+        apply.awaitOutput(progress);
         apply.process().destroyForcibly();
         assertThat(apply.await().exitCode()).as(apply.text()).isEqualTo(128 + 9);
     }

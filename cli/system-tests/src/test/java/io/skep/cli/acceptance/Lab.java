@@ -3,16 +3,15 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
+import io.skep.plans.testing.HostJournals;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 
 /**
  * Inspects a topology's lab hosts independently of skep, by querying the engine that runs them and the engines inside
@@ -22,6 +21,10 @@ record Lab(String topology) {
 
     /** The engine setting for the containerd image store, which a fresh Docker Engine 29 uses. */
     static final String CONTAINERD_STORE = "options = { features = { containerd-snapshotter = true } }";
+
+    Lab {
+        HostJournals.watch("label=io.skep.topology=" + topology);
+    }
 
     /** Runs the Docker CLI against this machine's engine, and returns the non-blank output lines. */
     List<String> docker(String... args) throws InterruptedException {
@@ -68,28 +71,23 @@ record Lab(String topology) {
 
     /** Returns the status of each node, such as {@code Ready Active Leader}, by hostname, as reported by a manager. */
     SortedMap<String, String> nodes(String manager) throws InterruptedException {
-        List<String> lines = nodeLines(manager);
+
         // After about one in three leader restarts, a manager is listed under a worker's name for a few seconds
         // (moby/moby#46167). A real duplicate entry persists.
-        for (int second = 0;
-                second < 60
-                        && lines.stream()
-                                        .map(line -> line.split(" ", 2)[0])
-                                        .distinct()
-                                        .count()
-                                < lines.size();
-                second++) {
-            Thread.sleep(1000);
-            lines = nodeLines(manager);
+        List<String> lines = nodeLines(manager);
+        if (!haveUniqueNames(lines)) {
+            lines = Await.that("no two nodes have the same name").until(() -> nodeLines(manager), Lab::haveUniqueNames);
         }
         TreeMap<String, String> nodes = new TreeMap<>();
         for (String line : lines) {
             String[] fields = line.strip().split(" ", 2);
-            assertThat(nodes.put(fields[0], fields[1]))
-                    .as("two nodes are named %s: %s", fields[0], lines)
-                    .isNull();
+            nodes.put(fields[0], fields[1]);
         }
         return nodes;
+    }
+
+    private static boolean haveUniqueNames(List<String> lines) {
+        return lines.stream().map(line -> line.split(" ", 2)[0]).distinct().count() == lines.size();
     }
 
     private List<String> nodeLines(String manager) throws InterruptedException {
@@ -112,42 +110,10 @@ record Lab(String topology) {
         return services;
     }
 
-    /**
-     * Waits up to a minute for a service to reach the expected replicas, and returns the last value. The swarm starts
-     * some tasks on its own.
-     */
-    String awaitReplicas(String manager, String service, String expected) throws InterruptedException {
-        String replicas = services(manager).getOrDefault(service, "");
-        for (int second = 0; second < 60 && !replicas.equals(expected); second++) {
-            Thread.sleep(1000);
-            replicas = services(manager).getOrDefault(service, "");
-        }
-        return replicas;
-    }
-
-    /**
-     * Polls a condition for up to a minute until it is true. A poll that fails an assertion, for example because a
-     * container was just removed, is retried.
-     */
-    static void await(String description, Callable<Boolean> condition) throws Exception {
-        await(description, Duration.ofMinutes(1), condition);
-    }
-
-    static void await(String description, Duration limit, Callable<Boolean> condition) throws Exception {
-        String message = "condition not met within " + limit.toSeconds() + " s: " + description;
-        AssertionError failure = new AssertionError(message);
-        Instant deadline = Instant.now().plus(limit);
-        while (Instant.now().isBefore(deadline)) {
-            try {
-                if (condition.call()) {
-                    return;
-                }
-            } catch (AssertionError e) {
-                failure = new AssertionError(message, e);
-            }
-            Thread.sleep(500);
-        }
-        throw failure;
+    /** Waits until a service has the expected replicas, such as {@code 2/2}. The swarm starts some tasks on its own. */
+    void awaitReplicas(String manager, String service, String expected) throws InterruptedException {
+        Await.that(service + " has the replicas " + expected)
+                .until(() -> services(manager), services -> expected.equals(services.get(service)));
     }
 
     /**
@@ -198,6 +164,7 @@ record Lab(String topology) {
      * teardown.
      */
     void removeAll() throws InterruptedException {
+        HostJournals.beforeRemoving("label=io.skep.topology=" + topology);
         for (String host : hosts()) {
             docker("rm", "-fv", host);
         }

@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,9 +133,10 @@ final class LabFaults {
         }
         pending.clear();
         for (String host : struck) {
-            Lab.await(
-                    "the engine of " + host + " runs",
-                    () -> !exists(host) || lab.attempt(host, "docker version").exitCode() == 0);
+            Await.that("the engine of " + host + " runs")
+                    .until(
+                            () -> lab.attempt(host, "docker version"),
+                            result -> result.exitCode() == 0 || result.text().contains("No such container"));
         }
         struck.clear();
     }

@@ -1,5 +1,8 @@
 package io.skep.cli.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +23,7 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
     record Result(int exitCode, String text) {}
 
     /** A running program, which appends to the file {@code output}. */
-    record RunningProcess(Process process, Path output) {
+    record RunningProcess(List<String> args, Process process, Path output) {
 
         /** Waits up to twenty minutes for the program to exit. */
         Result await() throws InterruptedException {
@@ -28,9 +31,14 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
         }
 
         Result await(Duration limit) throws InterruptedException {
-            if (!process.waitFor(limit)) {
+            return await(limit, limit);
+        }
+
+        private Result await(Duration remaining, Duration limit) throws InterruptedException {
+            if (!process.waitFor(remaining)) {
                 process.destroyForcibly();
-                throw new AssertionError("still running after " + limit.toMinutes() + " minutes:\n" + text());
+                throw new AssertionError(String.join(" ", args) + " is still running after " + limit.toMinutes()
+                        + " minutes:\n" + text());
             }
             return new Result(process.exitValue(), text());
         }
@@ -46,11 +54,16 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
                     System.out.flush();
                 }
             }
-            if (process.isAlive()) {
-                process.destroyForcibly();
-                throw new AssertionError("still running after " + limit.toMinutes() + " minutes:\n" + text());
-            }
-            return await();
+            return await(Duration.ZERO, limit);
+        }
+
+        /** Waits until the program has printed a text. Fails if it ends first. */
+        void awaitOutput(String expected) throws InterruptedException {
+            Await.that(String.join(" ", args) + " prints " + expected)
+                    .within(Duration.ofMinutes(20))
+                    .eagerly()
+                    .until(this::text, text -> text.contains(expected) || !process.isAlive());
+            assertThat(text()).as("the output of %s", args).contains(expected);
         }
 
         /** Returns everything printed so far. */
@@ -78,7 +91,7 @@ record LocalCommand(Path directory, Map<String, String> environment, List<String
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectOutput(output.toFile());
             builder.environment().putAll(environment);
-            return new RunningProcess(builder.start(), output);
+            return new RunningProcess(args, builder.start(), output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.machine.ShellPlugin;
+import io.skep.plans.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +96,9 @@ class MachinePluginTest {
             succeed(stopCommand, "box");
             assertThat(succeed("ls", "--timeout=60")).containsPattern("box +- +shell +Stopped");
             succeed("start", "box");
-            Lab.await("the engine responds again", this::isEngineResponding);
+            // Its port opens before it is ready, and "version" waits only for a limited time.
+            Await.that("the engine responds again")
+                    .until(() -> succeed("version", "box"), version -> version.matches("(?s)\\d+\\..*"));
         }
 
         assertThat(succeed("version", "box")).startsWith("26.1.");
@@ -107,14 +110,6 @@ class MachinePluginTest {
         succeed("rm", "-y", "box");
         assertThat(succeed("ls", "-q")).isEmpty();
         assertThat(host.lab().hosts()).isEmpty();
-    }
-
-    /**
-     * Returns whether the engine responds. Its port opens before it is ready, and {@code version} waits only for a
-     * limited time.
-     */
-    private boolean isEngineResponding() throws InterruptedException {
-        return succeed("version", "box").matches("(?s)\\d+\\..*");
     }
 
     private String succeed(String... args) throws InterruptedException {

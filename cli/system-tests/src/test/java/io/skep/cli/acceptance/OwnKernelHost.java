@@ -3,8 +3,11 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.HostJournals;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs commands on a host that has its own kernel, bypassing skep. It uses OpenSSH with the configuration file that
@@ -12,6 +15,10 @@ import java.util.List;
  * the system that runs on it.
  */
 record OwnKernelHost(Example example, String name) {
+
+    OwnKernelHost {
+        HostJournals.watch(example.name() + "-" + name, ssh(example, name));
+    }
 
     /** Runs a shell command line as root, expects success, and returns the non-blank output lines. */
     List<String> exec(String line) throws InterruptedException {
@@ -24,20 +31,15 @@ record OwnKernelHost(Example example, String name) {
 
     /** Runs a shell command line and returns its result, regardless of the exit code. */
     Result tryExec(String line) throws InterruptedException {
-        return new LocalCommand(
-                        example.directory(),
-                        "timeout",
-                        "180",
-                        "ssh",
-                        "-F",
-                        example.directory()
-                                .resolve(Path.of(".skep", "ssh_config"))
-                                .toString(),
-                        "-o",
-                        "LogLevel=ERROR",
-                        name,
-                        line)
-                .run();
+        List<String> command = new ArrayList<>(ssh(example, name));
+        command.add(line);
+        return new LocalCommand(example.directory(), Map.of(), command).run();
+    }
+
+    private static List<String> ssh(Example example, String name) {
+        String config =
+                example.directory().resolve(Path.of(".skep", "ssh_config")).toString();
+        return List.of("timeout", "180", "ssh", "-F", config, "-o", "LogLevel=ERROR", name);
     }
 
     /** Returns the address at which this machine and the other hosts reach the host. */

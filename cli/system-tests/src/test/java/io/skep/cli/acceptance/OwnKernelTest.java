@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -183,13 +184,11 @@ class OwnKernelTest {
 
     /** Returns the tasks that responded to the latest requests of the client service on a network. */
     private Set<String> respondingTasks(String network) throws InterruptedException {
-        TreeSet<String> responses = new TreeSet<>();
-        for (int second = 0; second < 30 && responses.size() < 3; second++) {
-            responses = new TreeSet<>(alpha.exec("docker logs --tail 9 $(docker ps -q --filter"
-                    + " label=com.docker.swarm.service.name=asker-" + network + ")"));
-            Thread.sleep(1000);
-        }
-        return responses;
+        return Await.that("three tasks respond on " + network)
+                .until(
+                        () -> new TreeSet<>(alpha.exec("docker logs --tail 9 $(docker ps -q --filter"
+                                + " label=com.docker.swarm.service.name=asker-" + network + ")")),
+                        responses -> responses.size() >= 3);
     }
 
     private static String fetchPage(OwnKernelHost host) throws Exception {
@@ -207,15 +206,12 @@ class OwnKernelTest {
     }
 
     private static void awaitNodeState(OwnKernelHost host, String state) throws InterruptedException {
-        String current = "";
-        for (int second = 0; second < 60 && !current.equals(state); second++) {
-            Thread.sleep(1000);
-            current = host.tryExec("docker info --format '{{.Swarm.LocalNodeState}}'")
-                    .text()
-                    .strip();
-        }
-        assertThat(current)
-                .as("the node state that the engine on " + host.name() + " reports")
-                .isEqualTo(state);
+        Await.that(host.name() + " is " + state)
+                .within(Duration.ofMinutes(5))
+                .until(
+                        () -> host.tryExec("docker info --format '{{.Swarm.LocalNodeState}}'")
+                                .text()
+                                .strip(),
+                        state::equals);
     }
 }

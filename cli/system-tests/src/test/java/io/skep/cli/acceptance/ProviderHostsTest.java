@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.local.LinuxCapabilities;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -254,13 +255,11 @@ class ProviderHostsTest {
     }
 
     private void assertConverged() throws Exception {
-        Lab.await("all nodes are ready", () -> {
-            assertThat(lab.nodes("m1"))
-                    .hasSize(5)
-                    .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-            return true;
-        });
-        assertThat(lab.awaitReplicas("m1", "web", "2/2")).isEqualTo("2/2");
+        Await.that("all nodes are ready")
+                .untilAsserted(() -> assertThat(lab.nodes("m1"))
+                        .hasSize(5)
+                        .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active")));
+        lab.awaitReplicas("m1", "web", "2/2");
         skep.succeed("plan", "-detailed-exitcode");
     }
 

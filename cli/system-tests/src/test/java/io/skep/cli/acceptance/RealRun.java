@@ -5,6 +5,7 @@ import io.skep.cli.acceptance.LocalCommand.RunningProcess;
 import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.VolumeMonitor;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class RealRun implements AutoCloseable {
 
     private static final int MAX_ATTEMPTS = 3;
     private static final String REPLACE = "-replace=volume.data";
+    private static final String NO_CAPACITY = "A start-first update has no capacity for a new task";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
@@ -189,7 +191,11 @@ final class RealRun implements AutoCloseable {
         boolean done = applied && (episode.struck().isEmpty() || plan().exitCode() == 0);
         boolean planned = done && !episode.struck().isEmpty();
         for (int attempt = 0; attempt < MAX_ATTEMPTS && !done; attempt++) {
-            done = apply(Operation.apply(shape)).orElseThrow().exitCode() == 0;
+            Result result = apply(Operation.apply(shape)).orElseThrow();
+            if (result.exitCode() != 0 && result.text().contains(NO_CAPACITY)) {
+                result = applyOnceWithStopFirst();
+            }
+            done = result.exitCode() == 0;
         }
         if (!done) {
             violated("GoalReached", MAX_ATTEMPTS + " applies failed without a fault");
@@ -197,19 +203,25 @@ final class RealRun implements AutoCloseable {
         return inspect(done && !planned) && done;
     }
 
+    /** Follows the plan's advice for an update that the tasks of a failed one block. */
+    private Result applyOnceWithStopFirst() throws Exception {
+        TopologyShape goal = shape;
+        shape = goal.with("order-web", "stop-first");
+        apply(Operation.apply(shape));
+        shape = goal;
+        return apply(Operation.apply(shape)).orElseThrow();
+    }
+
     /** Ends the episode with its checks. Returns whether the swarm matches the topology. */
     boolean inspect(boolean expectEmptyPlan) throws Exception {
         if (expectEmptyPlan && plan().exitCode() != 0) {
             violated("NothingMoreToDo", "the plan after a successful apply is not empty");
         }
-        Instant deadline = Instant.now().plusSeconds(60);
-        SwarmSnapshot after = SwarmSnapshot.take(lab, events.managers());
+        SwarmSnapshot after = RetryPolicy.ofTimeout(Duration.ofMinutes(1), Duration.ofSeconds(2))
+                .last(
+                        () -> SwarmSnapshot.take(lab, events.managers()),
+                        taken -> inspector.differences(taken, shape).isEmpty());
         List<String> differences = inspector.differences(after, shape);
-        while (!differences.isEmpty() && Instant.now().isBefore(deadline)) {
-            Thread.sleep(2000);
-            after = SwarmSnapshot.take(lab, events.managers());
-            differences = inspector.differences(after, shape);
-        }
         if (!differences.isEmpty()) {
             violated("Converged", differences.toString());
         }

@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -194,11 +195,9 @@ class RotationTest {
     /** Waits for some more requests, and asserts that all requests after the first {@code before} succeeded. */
     private void assertRequestsSucceedAfter(int before) throws InterruptedException {
         int targetCount = requestCount() + 30;
+        Await.that("the client has sent " + targetCount + " requests")
+                .until(this::requestCount, count -> count >= targetCount);
         List<String> log = clientLog();
-        for (int second = 0; second < 60 && log.size() < targetCount; second++) {
-            Thread.sleep(1000);
-            log = clientLog();
-        }
         List<String> newEntries = log.subList(before, log.size());
         assertThat(newEntries.stream().filter(line -> !line.equals("answered")).limit(5))
                 .as("of %s requests", newEntries.size())
@@ -220,12 +219,7 @@ class RotationTest {
      * does not wait for the old ones to stop.
      */
     private List<String> readSecretsAfterOldTasksStop() throws InterruptedException {
-        List<String> secrets = readTaskSecrets();
-        for (int second = 0; second < 60 && secrets.size() > 2; second++) {
-            Thread.sleep(1000);
-            secrets = readTaskSecrets();
-        }
-        return secrets;
+        return Await.that("the old tasks have stopped").until(this::readTaskSecrets, secrets -> secrets.size() <= 2);
     }
 
     private List<String> readTaskSecrets() throws InterruptedException {

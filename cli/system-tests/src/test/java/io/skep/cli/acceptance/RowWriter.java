@@ -1,5 +1,8 @@
 package io.skep.cli.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.testing.Await;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -57,12 +60,10 @@ final class RowWriter {
     /** Waits until more rows were acknowledged, and returns all of them. */
     Set<Long> awaitWrites() throws Exception {
         int before = acknowledged.size();
-        Lab.await("the database takes writes", Duration.ofMinutes(2), () -> {
-            if (acknowledged.size() < before + 3) {
-                throw new AssertionError("the last error was " + lastError);
-            }
-            return true;
-        });
+        Await.that("the database takes writes")
+                .untilAsserted(() -> assertThat(acknowledged.size())
+                        .as("rows; the last error was %s", lastError)
+                        .isGreaterThanOrEqualTo(before + 3));
         return Set.copyOf(acknowledged);
     }
 

@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -178,12 +179,7 @@ class SecretsAndConfigsTest {
      * does not wait for the old ones to stop.
      */
     private List<String> execAfterOldTasksStop(String line) throws InterruptedException {
-        List<String> lines = execInEveryTask(line);
-        for (int second = 0; second < 60 && lines.size() > 3; second++) {
-            Thread.sleep(1000);
-            lines = execInEveryTask(line);
-        }
-        return lines;
+        return Await.that("the old tasks have stopped").until(() -> execInEveryTask(line), lines -> lines.size() <= 3);
     }
 
     /** Runs a shell command line in each running task of the service, and returns one line of output per task. */

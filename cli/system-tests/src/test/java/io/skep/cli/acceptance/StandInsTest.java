@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -284,13 +285,9 @@ class StandInsTest {
 
     private void assertOnlyTheListedPortIsOpen() throws Exception {
         // An emulated guest takes minutes to start a container.
-        Lab.await("the service answers", Duration.ofMinutes(15), () -> {
-            try {
-                return fetch(listedPort).equals("here\n");
-            } catch (IOException notYet) {
-                throw new AssertionError(notYet);
-            }
-        });
+        Await.that("the service answers")
+                .within(Duration.ofMinutes(15))
+                .until(() -> fetch(listedPort), "here\n"::equals);
         assertThatThrownBy(() -> fetch(otherPort)).isInstanceOf(HttpTimeoutException.class);
     }
 

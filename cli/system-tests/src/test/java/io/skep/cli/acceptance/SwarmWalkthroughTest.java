@@ -7,6 +7,7 @@ import static io.skep.cli.acceptance.WalkthroughTopology.swarmBlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -248,10 +249,8 @@ class SwarmWalkthroughTest {
 
         tasks.exec("drupal", "rm /www/index.html");
 
-        Lab.await("another task serves the site", () -> {
-            boolean isRunning = !tasks.nodes("drupal").isEmpty();
-            return isRunning && !tasks.exec("drupal", "hostname").contains(before);
-        });
+        Await.that("another task serves the site")
+                .until(() -> tasks.exec("drupal", "hostname"), names -> !names.contains(before));
         assertThat(tasks.list("drupal", "{{.CurrentState}} {{.Error}}"))
                 .anyMatch(task -> task.startsWith("Failed") && task.contains("unhealthy"));
         assertPlanIsEmpty();
@@ -289,18 +288,17 @@ class SwarmWalkthroughTest {
     void tasks_move_off_a_failed_node_and_apply_restores_the_node() throws Exception {
         lab.docker("kill", "scenes-echo");
 
-        Lab.await(
-                "the swarm reports echo as down",
-                () -> lab.nodes("bravo").getOrDefault("echo", "").startsWith("Down"));
+        Await.that("the swarm reports echo as down")
+                .until(
+                        () -> lab.nodes("bravo"),
+                        nodes -> nodes.getOrDefault("echo", "").startsWith("Down"));
         awaitTasksMovedOff("echo");
         Result status = example.skep().run("status");
         assertThat(status.text()).contains("echo");
 
         example.skep().succeed("apply", "-auto-approve");
         // The host's SSH server starts shortly after its container.
-        Lab.await(
-                "the plan is empty",
-                () -> example.skep().run("plan", "-detailed-exitcode").exitCode() == 0);
+        Await.that("the plan is empty").untilAsserted(() -> example.skep().succeed("plan", "-detailed-exitcode"));
         assertThat(lab.nodes("bravo")).containsEntry("echo", "Ready Active");
     }
 
@@ -317,7 +315,7 @@ class SwarmWalkthroughTest {
         assertThat(remainingNodes).containsEntry("charlie", "Ready Active").containsEntry("delta", "Ready Active");
         assertThat(lab.exec("echo", "docker", "info", "--format", "{{.Swarm.LocalNodeState}}"))
                 .containsExactly("inactive");
-        assertThat(lab.awaitReplicas("bravo", "redis", "4/4")).isEqualTo("4/4");
+        lab.awaitReplicas("bravo", "redis", "4/4");
 
         editAndApply("echo", "# echo is out", swarmBlock("echo", "worker", ""));
         assertThat(lab.nodes("bravo")).containsEntry("echo", "Ready Active");
@@ -338,9 +336,8 @@ class SwarmWalkthroughTest {
      * stopping task as running.
      */
     private void awaitTasksMovedOff(String node) throws Exception {
-        Lab.await(
-                "the tasks of " + node + " run elsewhere",
-                () -> tasks.nodes("redis").size() == 4 && !tasks.nodes("redis").contains(node));
+        Await.that("the tasks of " + node + " run elsewhere")
+                .until(() -> tasks.nodes("redis"), nodes -> nodes.size() == 4 && !nodes.contains(node));
     }
 
     private void apply() throws InterruptedException {

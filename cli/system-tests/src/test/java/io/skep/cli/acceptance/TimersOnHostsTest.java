@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,9 +116,10 @@ class TimersOnHostsTest {
                         "docker inspect --format '{{.CreatedAt}}' $(docker service ps -q tick) | cut -c 1-16"))
                 .hasSizeGreaterThan(1)
                 .doesNotHaveDuplicates();
-        Lab.await(
-                "the leader is back",
-                () -> lab.nodes(survivor).values().stream().allMatch(node -> node.startsWith("Ready")));
+        Await.that("the leader is back")
+                .until(
+                        () -> lab.nodes(survivor),
+                        nodes -> nodes.values().stream().allMatch(node -> node.startsWith("Ready")));
         assertThat(skep.succeed("logs", "tick")).contains("it's Grüße \\ %s");
         skep.succeed("plan", "-detailed-exitcode");
     }
@@ -126,15 +128,15 @@ class TimersOnHostsTest {
     private static void awaitRun(Lab lab, String manager) throws Exception {
         long now = Instant.now().getEpochSecond();
         Thread.sleep(Duration.ofSeconds(60 - now % 60));
-        Lab.await("tick has run", () -> {
-            String result = String.join(
-                    "",
-                    shell(
-                            lab,
-                            manager,
-                            "docker service inspect --format '{{index .Spec.Labels \"io.skep.schedule.result\"}}' tick"));
-            return result.endsWith(" complete") && Long.parseLong(result.split(" ", 2)[0]) > now;
-        });
+        Await.that("tick has run after " + now)
+                .until(
+                        () -> String.join(
+                                "",
+                                shell(
+                                        lab,
+                                        manager,
+                                        "docker service inspect --format '{{index .Spec.Labels \"io.skep.schedule.result\"}}' tick")),
+                        result -> result.endsWith(" complete") && Long.parseLong(result.split(" ", 2)[0]) > now);
     }
 
     private static void demotedManagerLosesItsTimers(Example example) throws InterruptedException {

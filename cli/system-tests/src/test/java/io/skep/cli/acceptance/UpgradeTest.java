@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -198,8 +199,7 @@ class UpgradeTest {
 
         assertThat(versions().values()).allMatch(version -> version.startsWith(newVersion));
         awaitAllNodesReady();
-        assertThat(example.lab().awaitReplicas("m1", "web", REPLICAS + "/" + REPLICAS))
-                .isEqualTo(REPLICAS + "/" + REPLICAS);
+        example.lab().awaitReplicas("m1", "web", REPLICAS + "/" + REPLICAS);
         Result plan = example.skep().run("plan", "-detailed-exitcode");
         assertThat(plan.exitCode()).as(plan.text()).isZero();
     }
@@ -215,12 +215,10 @@ class UpgradeTest {
 
     /** Waits until all nodes are ready. A new leader does not know a node's status until that node has contacted it. */
     private void awaitAllNodesReady() throws Exception {
-        Lab.await("all nodes are ready", () -> {
-            assertThat(example.lab().nodes("m1"))
-                    .hasSize(5)
-                    .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active"));
-            return true;
-        });
+        Await.that("all nodes are ready")
+                .untilAsserted(() -> assertThat(example.lab().nodes("m1"))
+                        .hasSize(5)
+                        .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active")));
     }
 
     private String leader() throws InterruptedException {

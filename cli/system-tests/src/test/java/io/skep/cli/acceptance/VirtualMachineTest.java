@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -132,7 +132,7 @@ class VirtualMachineTest {
         for (String kill : List.of("-kill=false", "-kill")) {
             ProcessHandle before = qemuProcess();
             succeedStreaming("stop", kill, "-all", "-auto-approve");
-            before.onExit().get(1, TimeUnit.MINUTES);
+            awaitExit(before);
 
             succeedStreaming("start", "-all", "-auto-approve");
             assertThat(alpha.exec("sudo docker node ls --format '{{.Hostname}}'; sync"))
@@ -149,7 +149,7 @@ class VirtualMachineTest {
         succeedStreaming("destroy", "-auto-approve");
 
         // An exited process counts as alive until this machine's init process has reaped it.
-        process.onExit().get(1, TimeUnit.MINUTES);
+        awaitExit(process);
         assertThat(MACHINE_DIRECTORY).doesNotExist();
         assertThat(skep.succeed("state", "list").strip()).isEmpty();
     }
@@ -185,5 +185,9 @@ class VirtualMachineTest {
         long pid = Long.parseLong(
                 Files.readString(MACHINE_DIRECTORY.resolve("pid")).strip());
         return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("the virtual machine is not running"));
+    }
+
+    private static void awaitExit(ProcessHandle qemu) throws InterruptedException {
+        Await.that("QEMU, process " + qemu.pid() + ", is no longer alive").until(qemu::isAlive, alive -> !alive);
     }
 }

@@ -3,6 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Result;
+import io.skep.plans.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -164,9 +165,7 @@ class WholeHostTest {
                     cp -r /root/.ssh /home/ann && chown -R ann /home/ann
                     echo earlier > /etc/motd
                     """);
-            Lab.await(
-                    "SSH responds",
-                    () -> new OwnKernelHost(machine, "old").tryExec("true").exitCode() == 0);
+            Await.that("SSH responds").untilAsserted(() -> new OwnKernelHost(machine, "old").exec("true"));
             assertThat(skep.succeed("apply", "-auto-approve")).containsPattern("- earlier\\s+\\+ hello");
 
             for (String mistake : List.of(

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.skep.cli.components.Components;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.provider.InstalledProviders;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -160,11 +161,15 @@ class ProviderFaultsTest {
                 .redirectOutput(project.directory.resolve("output").toFile());
         builder.environment().putAll(project.environment);
         Process skep = builder.start();
-        assertThat(creating.await(3, TimeUnit.MINUTES)).isTrue();
+        assertThat(creating.await(3, TimeUnit.MINUTES))
+                .as(
+                        "the provider starts to create; skep printed:%n%s",
+                        Files.readString(project.directory.resolve("output")))
+                .isTrue();
         List<ProcessHandle> providers = providersOf(skep.toHandle());
         skep.destroyForcibly().waitFor();
         assertThat(providers).hasSize(1);
-        providers.getFirst().onExit().get(1, TimeUnit.MINUTES);
+        Await.that("the provider is no longer alive").eagerly().until(providers.getFirst()::isAlive, alive -> !alive);
         assertThat(Files.readString(project.directory.resolve("output")))
                 .as("libraries print nothing")
                 .doesNotContain("WARNING", "INFO");

@@ -5,10 +5,10 @@ import static io.skep.cli.ui.ServedFleet.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.simulated.Fate;
+import io.skep.plans.testing.Await;
 import io.skep.swarm.engineapi.EngineJson;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -148,11 +148,7 @@ class UiBrowserTest {
     }
 
     private void awaitText(String expected) throws InterruptedException {
-        Instant deadline = Instant.now().plus(ServedFleet.TIMEOUT);
-        while (!text().contains(expected) && Instant.now().isBefore(deadline)) {
-            Thread.sleep(50);
-        }
-        assertThat(text()).contains(expected);
+        Await.that("the page shows " + expected).eagerly().until(this::text, text -> text.contains(expected));
     }
 
     private String text() {

@@ -8,6 +8,7 @@ import io.skep.drivers.contract.Sites;
 import io.skep.drivers.lab.LabDriver;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.testing.HostJournals;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ class RealStartTest {
     private final String topology = "start" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
+        HostJournals.watch("label=io.skep.topology=" + topology);
         return new Sites(directory, topology, "lineage-1");
     }
 

@@ -19,6 +19,7 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -153,16 +154,20 @@ record JcloudsHosts(NodeService nodes, JcloudsPacing pacing, String keyName, Rea
     /** Returns the host's machines once the first is running or has failed, or none if the cloud does not list any. */
     private List<CloudNode> awaitSettled(HostTag tag) throws RemoteException, InterruptedException {
         Backoff backoff = pacing.startPolling();
+        List<CloudNode> machines;
         do {
-            List<CloudNode> machines = findMachines(tag);
+            machines = findMachines(tag);
             if (machines.isEmpty()
                     ? backoff.attempt() > MAX_LAGGING_READS
                     : machines.getFirst().isSettled()) {
                 return machines;
             }
         } while (backoff.awaitNext());
-        throw RemoteException.outcomeUnknown("The machine of host " + tag.name()
-                + " is not running yet. Run `skep apply` again to continue waiting.");
+        throw RemoteException.outcomeUnknown("The machine of host " + tag.name() + " is not running yet ("
+                + (machines.isEmpty()
+                        ? "not listed"
+                        : machines.getFirst().state().name().toLowerCase(Locale.ROOT))
+                + "). Run `skep apply` again to continue waiting.");
     }
 
     private static RemoteException notListed(HostTag tag) {

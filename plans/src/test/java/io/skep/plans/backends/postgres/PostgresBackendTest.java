@@ -9,10 +9,12 @@ import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,12 +77,9 @@ class PostgresBackendTest extends RemoteBackendContract {
 
             assertThat(proxied.tryProcessLock("gate-0")).isPresent();
             proxy.closeConnections();
-            boolean acquired = false;
-            for (int tries = 0; tries < 100 && !acquired; tries++) {
-                acquired = newClient().tryProcessLock("gate-0").isPresent();
-                Thread.sleep(50);
-            }
-            assertThat(acquired).isTrue();
+            Await.that("the server has released the lock")
+                    .eagerly()
+                    .until(() -> newClient().tryProcessLock("gate-0"), Optional::isPresent);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.skep.plans.backends.remote;
 
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,19 +30,16 @@ public final class TestProcesses {
         }
     }
 
-    /** Waits until a local port accepts connections. Throws if the process exits or a minute passes first. */
+    /** Waits until a local port accepts connections. Fails if the process exits first. */
     public static void awaitListening(int port, Process process) throws InterruptedException {
-        for (int attempt = 0; attempt < 300; attempt++) {
-            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (IOException e) {
-                if (!process.isAlive()) {
-                    break;
-                }
-                Thread.sleep(200);
-            }
-        }
-        throw new IllegalStateException("the server on port " + port + " did not start");
+        Await.that(process.info().command().orElse("the server") + " listens on port " + port)
+                .eagerly()
+                .untilAsserted(() -> {
+                    if (!process.isAlive()) {
+                        throw new IllegalStateException("it exited with " + process.exitValue());
+                    }
+                    new Socket(InetAddress.getLoopbackAddress(), port).close();
+                });
     }
 
     /** Stops a process, and kills it if it has not exited after 20 seconds. */

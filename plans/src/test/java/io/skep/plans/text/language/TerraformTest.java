@@ -134,7 +134,9 @@ class TerraformTest {
             stdin.write(input.getBytes(StandardCharsets.UTF_8));
         }
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.waitFor(2, TimeUnit.MINUTES))
+                .as("Terraform exits after it printed:%n%s", output)
+                .isTrue();
         return output;
     }
 

@@ -11,7 +11,6 @@ import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Sets a node's availability to active and waits until the managers report it as ready. Also removes any surge tasks
@@ -34,8 +33,9 @@ public record ActivateNode(Address address) implements ClusterStep {
         context.poll(
                 READY_TIMEOUT,
                 address.label() + " is now active, but the managers did not report it as ready",
-                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
-                        .filter(NodeView::isReady));
+                () -> Managers.executeOnce(context, manager -> manager.node(id)),
+                NodeView::isReady,
+                NodeView::describe);
         return PreDrainSnapshot.cleared().overlaidWith(ManualDrain.cleared());
     }
 }

@@ -80,7 +80,9 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
             context.poll(
                     RECOVERY_TIMEOUT,
                     address.label() + ": the services did not recover",
-                    () -> findProblem(context, id).isEmpty() ? Optional.of(true) : Optional.empty());
+                    () -> findProblem(context, id),
+                    Optional::isEmpty,
+                    Optional::orElseThrow);
         } catch (RemoteException timeout) {
             if (NetworkAgent.isMissing(context, address)) {
                 throw NetworkAgent.missingError(address);

@@ -50,7 +50,9 @@ public record DrainNode(Address address) implements ClusterStep {
             context.poll(
                     DRAIN_TIMEOUT,
                     address.label() + ": the node's tasks did not stop",
-                    () -> Managers.executeOnce(context, manager -> pollIdle(manager, id.get())));
+                    () -> Managers.executeOnce(context, manager -> activeTasks(manager, id.get())),
+                    List::isEmpty,
+                    SwarmTask::describe);
         }
         return Entries.NONE;
     }
@@ -66,14 +68,14 @@ public record DrainNode(Address address) implements ClusterStep {
         return true;
     }
 
-    private static Optional<Boolean> pollIdle(EngineApi manager, String id)
+    private static List<SwarmTask> activeTasks(EngineApi manager, String id)
             throws RemoteException, InterruptedException {
         Optional<NodeView> entry = manager.findNode(id);
         if (entry.isEmpty() || entry.get().isDown()) {
-            return Optional.of(true);
+            return List.of();
         }
-        boolean busy = SwarmTask.matching(manager, Map.of("node", List.of(id))).stream()
-                .anyMatch(task -> !task.hasEnded() && !Set.of("new", "pending").contains(task.state()));
-        return busy ? Optional.empty() : Optional.of(true);
+        return SwarmTask.matching(manager, Map.of("node", List.of(id))).stream()
+                .filter(task -> !task.hasEnded() && !Set.of("new", "pending").contains(task.state()))
+                .toList();
     }
 }

@@ -242,7 +242,6 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
         private final ApplyContext context;
         private final DrainReason drainReason;
         private Optional<Instant> unschedulableSince = Optional.empty();
-        private List<ReplicaStatus> lastPending = List.of();
 
         ReplicaWaiter(ApplyContext context, DrainReason drainReason) {
             this.context = context;
@@ -258,37 +257,42 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
         List<ReplicaStatus> awaitAll(String timeoutMessage, Predicate<ReplicaStatus> condition)
                 throws RemoteException, InterruptedException {
             try {
-                return context.poll(TIMEOUT, timeoutMessage, () -> poll(condition));
+                return context.poll(
+                        TIMEOUT,
+                        timeoutMessage,
+                        () -> pending(condition),
+                        pending -> pending.isEmpty() || isGracePeriodOver(),
+                        ReplicaWaiter::describe);
             } catch (RemoteException e) {
-                throw e.retryable()
-                        ? new RemoteException(
-                                ErrorText.of(e) + describePending() + drainReason.timeoutAdvice(), false, e)
-                        : e;
+                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice(), false, e) : e;
             }
         }
 
-        private Optional<List<ReplicaStatus>> poll(Predicate<ReplicaStatus> condition)
+        private List<ReplicaStatus> pending(Predicate<ReplicaStatus> condition)
                 throws RemoteException, InterruptedException {
             List<ReplicaStatus> pending =
                     Managers.executeOnce(context, manager -> ReplicaStatus.of(manager, context)).stream()
                             .filter(condition.negate())
                             .toList();
-            lastPending = pending;
+
             boolean unschedulable = !pending.isEmpty()
                     && pending.stream()
                             .allMatch(service -> service.schedulingError().isPresent());
-            Instant now = context.now();
-            unschedulableSince = unschedulable ? Optional.of(unschedulableSince.orElse(now)) : Optional.empty();
-            boolean gracePeriodOver = unschedulableSince
-                    .filter(since -> since.plus(UNSCHEDULABLE_GRACE_PERIOD).isBefore(now))
-                    .isPresent();
-            return pending.isEmpty() || gracePeriodOver ? Optional.of(pending) : Optional.empty();
+            unschedulableSince =
+                    unschedulable ? unschedulableSince.or(() -> Optional.of(context.now())) : Optional.empty();
+            return pending;
         }
 
-        private String describePending() {
-            return lastPending.stream()
-                    .map(service -> "; service " + service.describe())
-                    .collect(Collectors.joining());
+        private boolean isGracePeriodOver() {
+            return unschedulableSince
+                    .filter(since -> since.plus(UNSCHEDULABLE_GRACE_PERIOD).isBefore(context.now()))
+                    .isPresent();
+        }
+
+        private static String describe(List<ReplicaStatus> pending) {
+            return pending.stream()
+                    .map(service -> "service " + service.describe())
+                    .collect(Collectors.joining("; "));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
@@ -14,7 +15,6 @@ import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
-import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -41,13 +41,13 @@ public record ApplyNodeSettings(
         Entries desired = context.resolve(spec);
         boolean isManager = NodeSpec.of(desired).isManager();
         Managers.execute(context, manager -> manager.updateNode(id, current -> patch(current, desired)));
-        return context.poll(
+        NodeView entry = context.poll(
                 READY_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
-                        .filter(node -> node.isReady() && (!isManager || node.isReachable()))
-                        .map(node -> NodeDocument.outputs(node)
-                                .overlaidWith(ManualDrain.clearIfSet(context.outputs(address)))));
+                () -> Managers.executeOnce(context, manager -> manager.node(id)),
+                node -> node.isReady() && (!isManager || node.isReachable()),
+                NodeView::describe);
+        return NodeDocument.outputs(entry).overlaidWith(ManualDrain.clearIfSet(context.outputs(address)));
     }
 
     private ObjectNode patch(ObjectNode current, Entries desired) {

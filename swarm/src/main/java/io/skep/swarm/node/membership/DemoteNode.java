@@ -13,7 +13,6 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
@@ -56,11 +55,13 @@ public record DemoteNode(
             Managers.execute(context, manager -> manager.setNodeRole(id, NodeSpec.WORKER));
         }
         return context.poll(
-                DEMOTION_TIMEOUT,
-                address.label() + ": the demotion did not take effect",
-                () -> Managers.executeOnce(context, manager -> manager.findNode(id))
-                        .map(DemoteNode::outputsIfDemoted)
-                        .orElse(Optional.of(Entries.NONE)));
+                        DEMOTION_TIMEOUT,
+                        address.label() + ": the demotion did not take effect",
+                        () -> Managers.executeOnce(context, manager -> manager.findNode(id)),
+                        entry -> entry.map(NodeView::isWorker).orElse(true),
+                        entry -> entry.orElseThrow().describe())
+                .map(node -> NodeDocument.outputs(node).with("role", Values.text(NodeSpec.WORKER)))
+                .orElse(Entries.NONE);
     }
 
     private Entries handleLastManager(ApplyContext context) throws RemoteException {
@@ -72,11 +73,5 @@ public record DemoteNode(
         }
         context.progress(address.label() + " is the last manager. The swarm is dissolved when it leaves");
         return Entries.NONE;
-    }
-
-    private static Optional<Entries> outputsIfDemoted(NodeView entry) {
-        return Optional.of(entry)
-                .filter(NodeView::isWorker)
-                .map(node -> NodeDocument.outputs(node).with("role", Values.text(NodeSpec.WORKER)));
     }
 }

@@ -53,9 +53,10 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
                 JOIN_TIMEOUT.plusSeconds(30),
                 address.label() + ": the engine did not finish starting swarm mode",
                 // A join that is still pending in the background after the deadline has failed.
-                () -> Optional.of(Membership.of(engine))
-                        .filter(current -> !current.state().equals(Membership.PENDING)
-                                || (current.isJoinIncomplete() && context.now().isAfter(deadline))));
+                () -> Membership.of(engine),
+                current -> !current.state().equals(Membership.PENDING)
+                        || (current.isJoinIncomplete() && context.now().isAfter(deadline)),
+                Membership::describe);
         if (!before.isInactive() && FormerMember.leave(context, address, before)) {
             before = before.afterLeaving();
         } else if (!before.isInactive() && !isMember(context, engine, before)) {
@@ -72,13 +73,18 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
             join(context, engine);
         }
         String id = context.poll(
-                JOIN_TIMEOUT,
-                address.label() + ": the host did not become a member of the swarm",
-                () -> nodeIdIfJoined(Membership.of(engine)));
-        Entries outputs = context.poll(
+                        JOIN_TIMEOUT,
+                        address.label() + ": the host did not become a member of the swarm",
+                        () -> requireNotFailed(Membership.of(engine)),
+                        current -> current.isActive() && !current.nodeId().isEmpty(),
+                        Membership::describe)
+                .nodeId();
+        Entries outputs = NodeDocument.await(
+                context,
+                id,
                 JOIN_TIMEOUT,
                 address.label() + ": the managers did not report the node as ready",
-                () -> NodeDocument.outputsIfUp(context, id));
+                NodeView::isUp);
         // If no address is stale anymore, another node has already run the cleanup, possibly before this host's
         // redirects were added.
         if (!staleAddresses.isEmpty() && StaleAddress.findAll(context).isEmpty()) {
@@ -150,13 +156,13 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
         return StaleMember.isStale(context, membership, clusterId);
     }
 
-    private Optional<String> nodeIdIfJoined(Membership membership) throws RemoteException {
+    private Membership requireNotFailed(Membership membership) throws RemoteException {
         if (membership.isBroken() || membership.isLocked()) {
             throw new RemoteException(
                     address.label() + ": joining the swarm failed (" + membership.state() + "): " + membership.error(),
                     false);
         }
-        return Optional.of(membership.nodeId()).filter(id -> membership.isActive() && !id.isEmpty());
+        return membership;
     }
 
     /**

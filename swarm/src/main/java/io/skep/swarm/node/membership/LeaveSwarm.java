@@ -65,7 +65,9 @@ public record LeaveSwarm(
             membership = context.poll(
                     DEMOTION_TIMEOUT,
                     address.label() + ": the demoted node did not stop acting as a manager",
-                    () -> Optional.of(Membership.of(engine)).filter(current -> !current.isManager()));
+                    () -> Membership.of(engine),
+                    current -> !current.isManager(),
+                    Membership::describe);
         }
         if (membership.isManager() && !demoted) {
             checkLastManagerMayLeave(context, engine, storedId.get());

@@ -10,7 +10,6 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Promotes a ready worker to a manager, and waits until the other managers report it as reachable. */
 public record PromoteNode(Address address) implements ClusterStep {
@@ -33,11 +32,11 @@ public record PromoteNode(Address address) implements ClusterStep {
             }
             return manager.setNodeRole(id, NodeSpec.MANAGER);
         });
-        return context.poll(
+        return NodeDocument.outputs(context.poll(
                 PROMOTION_TIMEOUT,
                 address.label() + ": the promoted node did not become reachable as a manager",
-                () -> Optional.of(Managers.executeOnce(context, manager -> manager.node(id)))
-                        .filter(NodeView::isReachable)
-                        .map(NodeDocument::outputs));
+                () -> Managers.executeOnce(context, manager -> manager.node(id)),
+                NodeView::isReachable,
+                NodeView::describe));
     }
 }

@@ -29,7 +29,7 @@ public record RemoveNode(Address address) implements ClusterStep {
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.storedId(context, address);
         if (id.isPresent() && !Managers.hasNoSwarm(context)) {
-            context.poll(
+            context.retry(
                     REMOVAL_TIMEOUT,
                     address.label() + ": the managers did not remove the node",
                     () -> Managers.executeOnce(context, manager -> removeEntry(manager, id.get())));
@@ -37,11 +37,10 @@ public record RemoveNode(Address address) implements ClusterStep {
         return Entries.NONE;
     }
 
-    private static Optional<Boolean> removeEntry(EngineApi manager, String id)
-            throws RemoteException, InterruptedException {
+    private static boolean removeEntry(EngineApi manager, String id) throws RemoteException, InterruptedException {
         if (manager.findNode(id).isPresent()) {
             manager.removeNode(id);
         }
-        return Optional.of(true);
+        return true;
     }
 }

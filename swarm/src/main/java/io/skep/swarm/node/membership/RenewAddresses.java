@@ -19,7 +19,8 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Demotes and promotes each manager that advertises a stale address, so that it advertises its current one, and then
@@ -70,21 +71,20 @@ public record RenewAddresses(Address address) implements Step {
         if (!staleManager.node(standInId).isManager()) {
             staleManager.setNodeRole(standInId, NodeSpec.MANAGER);
             awaitRoleChange(
-                    context,
-                    address,
-                    () -> Optional.of(staleManager.node(standInId)).filter(NodeView::isReachable));
+                    context, address, () -> staleManager.node(standInId), NodeView::isReachable, NodeView::describe);
         }
         requireQuorum(standIn, stale, id);
         standIn.setNodeRole(id, NodeSpec.WORKER);
         awaitRoleChange(
-                context, stale.node(), () -> Optional.of(standIn.node(id)).filter(entry -> !entry.isRaftMember()));
+                context, stale.node(), () -> standIn.node(id), entry -> !entry.isRaftMember(), NodeView::describe);
         awaitRoleChange(
                 context,
                 stale.node(),
-                () -> Optional.of(Membership.of(staleManager)).filter(membership -> !membership.isManager()));
+                () -> Membership.of(staleManager),
+                membership -> !membership.isManager(),
+                Membership::describe);
         standIn.setNodeRole(id, NodeSpec.MANAGER);
-        awaitRoleChange(
-                context, stale.node(), () -> Optional.of(standIn.node(id)).filter(NodeView::isReachable));
+        awaitRoleChange(context, stale.node(), () -> standIn.node(id), NodeView::isReachable, NodeView::describe);
     }
 
     private void demoteStandIn(ApplyContext context) throws RemoteException, InterruptedException {
@@ -98,8 +98,9 @@ public record RenewAddresses(Address address) implements Step {
         awaitRoleChange(
                 context,
                 address,
-                () -> Managers.executeOnce(
-                        context, manager -> Optional.of(manager.node(id)).filter(entry -> !entry.isRaftMember())));
+                () -> Managers.executeOnce(context, manager -> manager.node(id)),
+                entry -> !entry.isRaftMember(),
+                NodeView::describe);
     }
 
     private static void requireQuorum(EngineApi standIn, StaleAddress stale, String id)
@@ -113,9 +114,14 @@ public record RenewAddresses(Address address) implements Step {
     }
 
     private static <T> void awaitRoleChange(
-            ApplyContext context, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
+            ApplyContext context,
+            Address node,
+            RetryPolicy.Probe<T, RemoteException> probe,
+            Predicate<T> changed,
+            Function<T, String> description)
             throws RemoteException, InterruptedException {
-        context.poll(ROLE_CHANGE_TIMEOUT, node.label() + ": the node did not change its role", probe);
+        context.poll(
+                ROLE_CHANGE_TIMEOUT, node.label() + ": the node did not change its role", probe, changed, description);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
@@ -60,8 +61,9 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
         Membership before = context.poll(
                 TIMEOUT,
                 address.label() + ": the engine did not finish starting swarm mode",
-                () -> Optional.of(Membership.of(engine))
-                        .filter(current -> !current.state().equals(Membership.PENDING)));
+                () -> Membership.of(engine),
+                current -> !current.state().equals(Membership.PENDING),
+                Membership::describe);
         if (before.isLocked()) {
             unlock(context, engine);
         }
@@ -69,10 +71,12 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
     }
 
     private Entries awaitReady(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        return context.poll(
+        return NodeDocument.await(
+                context,
+                id,
                 TIMEOUT,
                 address.label() + ": the node did not become ready and reachable",
-                () -> NodeDocument.outputsIfUp(context, id));
+                NodeView::isUp);
     }
 
     private void unlock(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
@@ -97,9 +101,9 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
     /** Tries a key until the engine accepts or rejects it. A timeout names the last error. */
     private Optional<EngineError> tryUnlock(ApplyContext context, EngineApi engine, String key)
             throws RemoteException, InterruptedException {
-        return context.poll(
+        return context.retry(
                 TIMEOUT,
                 address.label() + ": the engine did not take the unlock key",
-                () -> Optional.of(Autolock.sendKey(engine, key)));
+                () -> Autolock.sendKey(engine, key));
     }
 }

@@ -17,7 +17,6 @@ import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -69,7 +68,10 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
             context.poll(
                     TIMEOUT,
                     "the workers did not reconnect to " + manager.label() + " at " + stale.current(),
-                    () -> Optional.of(notReady(context, engine, workers)).filter(List::isEmpty));
+                    () -> notReady(context, engine, workers),
+                    List::isEmpty,
+                    late -> "the manager is missing "
+                            + late.stream().map(Address::label).collect(Collectors.joining(", ")));
             new RenewAddresses(workers.getFirst()).run(context);
         }
         return Entries.NONE;

@@ -17,10 +17,12 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -105,12 +107,21 @@ public final class NodeDocument {
                 : Managers.execute(context, manager -> manager.findNode(id.get()));
     }
 
-    /** Returns the node's outputs once the managers report it as ready and, if it is a manager, as reachable. */
-    public static Optional<Entries> outputsIfUp(ApplyContext context, String id)
+    /**
+     * Waits until the managers' entry for a node meets a condition, and returns the node's outputs.
+     *
+     * @param failure names the host and what did not happen
+     */
+    public static Entries await(
+            ApplyContext context, String id, Duration timeout, String failure, Predicate<NodeView> awaited)
             throws RemoteException, InterruptedException {
-        return Managers.executeOnce(context, manager -> manager.findNode(id))
-                .filter(NodeView::isUp)
-                .map(NodeDocument::outputs);
+        return outputs(context.poll(
+                timeout,
+                failure,
+                () -> Managers.executeOnce(context, manager -> manager.findNode(id))
+                        .orElseThrow(() -> new RemoteException("the managers do not list the node " + id, true)),
+                awaited,
+                NodeView::describe));
     }
 
     /** Returns a running node as the {@code swarm} block of its host. */

@@ -7,7 +7,7 @@ import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The managers that would remain without one node, according to a single read of the node list.
@@ -68,7 +68,9 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
                 TIMEOUT,
                 name + " was not changed: the other managers have no quorum without it. Bring them back online and run"
                         + " `skep apply`. The quorum was not restored",
-                () -> Optional.of(read(context, id)).filter(Quorum::toleratesOutage));
+                () -> read(context, id),
+                Quorum::toleratesOutage,
+                quorum -> quorum.reachable + " of the " + quorum.remaining + " other managers are reachable");
     }
 
     public static Quorum of(List<NodeView> nodes, String id) {
@@ -85,12 +87,18 @@ public record Quorum(int remaining, int reachable, boolean departingIsManager) {
      * for that to pass.
      */
     public static Quorum read(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        return context.poll(TIMEOUT, "the managers did not determine the status of the nodes", () -> {
-            List<NodeView> entries = Managers.executeOnce(context, EngineApi::nodes);
-            boolean anyUnknown = entries.stream()
-                    .anyMatch(entry -> entry.isManager() && entry.state().equals("unknown"));
-            boolean hasLeader = entries.stream().anyMatch(NodeView::isLeader);
-            return anyUnknown || !hasLeader ? Optional.empty() : Optional.of(of(entries, id));
-        });
+        List<NodeView> nodes = context.poll(
+                TIMEOUT,
+                "the managers did not determine the status of the nodes",
+                () -> Managers.executeOnce(context, EngineApi::nodes),
+                entries -> entries.stream().anyMatch(NodeView::isLeader)
+                        && entries.stream()
+                                .noneMatch(entry ->
+                                        entry.isManager() && entry.state().equals("unknown")),
+                entries -> entries.stream()
+                        .filter(NodeView::isManager)
+                        .map(NodeView::describe)
+                        .collect(Collectors.joining("; ")));
+        return of(nodes, id);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -230,9 +231,8 @@ class BuildContextTest {
     }
 
     private BuildContext settledContext() throws IOException, InterruptedException {
-        while (BuildContext.read(directory, "Dockerfile").stamp().isEmpty()) {
-            Thread.sleep(100);
-        }
+        Await.that("the context has a stamp")
+                .until(() -> BuildContext.read(directory, "Dockerfile").stamp(), stamp -> !stamp.isEmpty());
         return BuildContext.read(directory, "Dockerfile");
     }
 

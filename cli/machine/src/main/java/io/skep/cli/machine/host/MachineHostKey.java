@@ -4,6 +4,8 @@ import io.skep.cli.connection.HostConnections;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.HostKeyReplacement;
+import io.skep.plans.local.LocalProcess;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.KnownHostsFile;
@@ -11,17 +13,16 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,12 +47,14 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         }
         List<String> command =
                 List.of("ssh-keyscan", "-T", "10", "-p", String.valueOf(access.port()), access.address());
-        String lines = RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
-                .poll(() -> Optional.of(scan(command)).filter(keys -> !keys.isEmpty()))
-                .orElseThrow(() -> MachineError.failed("no SSH server responds at " + access.address() + " port "
-                        + access.port() + " " + TimeLimits.within(BOOT_TIMEOUT)
-                        + ". Check that the machine is running and that its SSH port is open."));
-        context.store().write(file(), lines + "\n");
+        CommandResult scan = RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
+                .last(() -> scan(command), result -> !keysIn(result).isEmpty());
+        if (keysIn(scan).isEmpty()) {
+            throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port() + " "
+                    + TimeLimits.within(BOOT_TIMEOUT) + Wording.lastOutput(scan.stderr())
+                    + ". Check that the machine is running and that its SSH port is open.");
+        }
+        context.store().write(file(), keysIn(scan) + "\n");
     }
 
     /** Stores the public host keys that the machine may present. */
@@ -139,18 +142,18 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         return context.store().directory(machine.name()).resolve("known_hosts");
     }
 
-    private static String scan(List<String> command) {
-        String keys;
+    private static CommandResult scan(List<String> command) throws InterruptedException {
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            keys = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return LocalProcess.quiet(command, Duration.ofMinutes(1)).run();
         } catch (IOException e) {
             throw MachineError.failed(
                     "You must have a copy of the ssh-keyscan binary locally (package openssh-client)");
         }
-        return keys.lines()
+    }
+
+    private static String keysIn(CommandResult scan) {
+        return scan.stdout()
+                .lines()
                 .filter(line -> !line.startsWith("#") && !line.isBlank())
                 .collect(Collectors.joining("\n"));
     }

@@ -19,7 +19,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /**
  * Creates, starts, stops and removes one machine through its {@link Driver}, and keeps its {@code config.json} up to
@@ -167,35 +167,40 @@ public final class MachineLifecycle {
     private void awaitEngine() throws InterruptedException {
         new MachineHostKey(context, machine).updateAddress(client.access(machine));
         URI engineUrl = URI.create(client.url(machine));
-        await(
-                () -> MachineAccess.isPortOpen(engineUrl.getHost(), engineUrl.getPort()),
-                "is running, but no Docker Engine is listening at " + engineUrl + " " + TimeLimits.within(BOOT_TIMEOUT)
-                        + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
+        if (!bootPolicy().await(() -> MachineAccess.isPortOpen(engineUrl.getHost(), engineUrl.getPort()))) {
+            throw MachineError.failed(
+                    "Machine \"" + machine.name() + "\" is running, but no Docker Engine is listening at " + engineUrl
+                            + " " + TimeLimits.within(BOOT_TIMEOUT) + ". To provision the machine, run: "
+                            + context.program() + " provision " + machine.name());
+        }
     }
 
     private void rebootOverSsh() throws InterruptedException {
         new MachineProvisioner(context, machine).reboot();
         // The host keeps responding briefly before it shuts down.
         Thread.sleep(POLL_INTERVAL.multipliedBy(3));
-        await(
-                () -> state() == MachineState.RUNNING && engineAcceptsClient(),
-                "did not come back " + TimeLimits.within(BOOT_TIMEOUT) + ".");
+        Optional<String> reason = bootPolicy().last(this::unavailableReason, Optional::isEmpty);
+        if (reason.isPresent()) {
+            throw MachineError.failed("Machine \"" + machine.name() + "\" did not come back "
+                    + TimeLimits.within(BOOT_TIMEOUT) + ": " + reason.get());
+        }
     }
 
-    private boolean engineAcceptsClient() {
+    private Optional<String> unavailableReason() {
+        MachineState state = state();
+        if (state != MachineState.RUNNING) {
+            return Optional.of("its state is " + state);
+        }
         try {
             context.drivers().verifiedUrl(machine, false);
-            return true;
+            return Optional.empty();
         } catch (MachineError e) {
-            return false;
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private void await(BooleanSupplier condition, String timeoutMessage) throws InterruptedException {
-        if (!RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL)
-                .await(condition::getAsBoolean)) {
-            throw MachineError.failed("Machine \"" + machine.name() + "\" " + timeoutMessage);
-        }
+    private static RetryPolicy bootPolicy() {
+        return RetryPolicy.ofTimeout(TimeLimits.scale(BOOT_TIMEOUT), POLL_INTERVAL);
     }
 
     /**

@@ -17,7 +17,7 @@ record MotoServer(Process process, int port) {
                 .start();
         try {
             TestProcesses.awaitListening(port, process);
-        } catch (IllegalStateException e) {
+        } catch (AssertionError e) {
             throw new IllegalStateException(
                     "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port, e);
         }

@@ -70,7 +70,7 @@ record SeaweedServer(Process process, int port) {
             TestProcesses.awaitListening(port, process);
             server.createBucket();
             return server;
-        } catch (IllegalStateException | SdkException e) {
+        } catch (AssertionError | IllegalStateException | SdkException e) {
             server.stop();
             throw new IllegalStateException("SeaweedFS did not start:\n" + Files.readString(log), e);
         }

@@ -4,6 +4,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.provider.protocol.ProviderLauncher.Program;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -130,7 +131,8 @@ final class PluginProcess {
             line = firstLine.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new RemoteException(
-                            "the provider " + program.name() + " did not start within " + limit.toSeconds() + " s",
+                            "the provider " + program.name() + " did not start within " + limit.toSeconds() + " s"
+                                    + lastOutput(),
                             false,
                             e)
                     .advising(TimeLimits.raise());
@@ -161,6 +163,10 @@ final class PluginProcess {
                             .map(line -> "\n" + shorten(line))
                             .collect(Collectors.joining("", lastLines.isEmpty() ? "" : ":", "")));
         }
+    }
+
+    private synchronized String lastOutput() {
+        return Wording.lastOutput(lastLines.stream().map(this::shorten).collect(Collectors.joining("\n")));
     }
 
     private String shorten(String line) {
