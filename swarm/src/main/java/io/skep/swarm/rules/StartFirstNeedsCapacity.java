@@ -5,9 +5,13 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.impact.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.placement.TaskClaim;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
@@ -17,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
- * service's tasks.
+ * service's tasks. An unfinished update may have left more tasks than the service has replicas.
  */
 public final class StartFirstNeedsCapacity implements PlanCheck {
     @Override
@@ -25,7 +29,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         List<Change.Update> updates = context.desiredAddresses(Kinds.SERVICE).stream()
                 .flatMap(service ->
                         context.change(service) instanceof Change.Update update ? Stream.of(update) : Stream.empty())
-                .filter(StartFirstNeedsCapacity::replacesTasksStartFirst)
+                .filter(update -> ServiceSpec.of(update.after()).update().startsFirst())
                 .toList();
         if (updates.isEmpty()) {
             return List.of();
@@ -36,11 +40,22 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
                 .toList();
     }
 
-    private static boolean replacesTasksStartFirst(Change.Update update) {
-        return ServiceSpec.of(update.after()).update().startsFirst() && ServiceUpdate.replacesTasks(update);
-    }
-
     private static Optional<Diagnostic> warning(PlanContext context, PlannedSwarm swarm, Change.Update update) {
+        Optional<SwarmSurvey> survey = context.survey(SwarmSurvey.class);
+        Optional<SwarmService> unfinished = survey.stream()
+                .flatMap(read -> read.services().stream())
+                .filter(service -> service.name().equals(ObjectNames.dockerName(update.address()))
+                        && service.hasUnfinishedUpdate())
+                .findFirst();
+        long surplus = unfinished
+                .flatMap(service -> survey.map(read -> read.surplusTasks().get(service.id())))
+                .orElse(0L);
+        // A paused update starts anew. One that is running already has the task that it is waiting for.
+        boolean startsUpdate = ServiceUpdate.replacesTasks(update)
+                || unfinished.filter(SwarmService::isUpdatePaused).isPresent();
+        if (!startsUpdate && surplus == 0) {
+            return Optional.empty();
+        }
         ServiceSpec spec = ServiceSpec.of(update.after());
         Placement placement = swarm.placementOf(spec);
         boolean reusesHostPort =
@@ -55,7 +70,8 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         long tasks = global ? capacities.size() : spec.replicas();
         if (tasks == 0
                 || capacities.isEmpty()
-                || tasks < capacities.stream().mapToLong(Long::longValue).sum()) {
+                || tasks + surplus + (startsUpdate ? 1 : 0)
+                        <= capacities.stream().mapToLong(Long::longValue).sum()) {
             return Optional.empty();
         }
         String limit = reusesHostPort
@@ -66,7 +82,11 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         return Optional.of(Diagnostic.warning(
                         "A start-first update has no capacity for a new task",
                         context.describe(update.address()) + " needs " + tasks + " tasks on " + capacities.size()
-                                + " eligible nodes, and " + limit + ". No new task can start before an old one stops.")
+                                + " eligible nodes, and " + limit + ". "
+                                + (surplus == 0
+                                        ? ""
+                                        : "An unfinished update has left " + Wording.count(surplus, "more task") + ". ")
+                                + "No new task can start before an old one stops.")
                 .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node.")));
     }
 }

@@ -71,9 +71,24 @@ class FailedRolloutTest {
         RunResult blocked = fleet.run("apply", "-auto-approve");
         assertThat(blocked.exit()).isEqualTo(11);
         assertThat(blocked.err()).contains("\"stop-first\"");
+        assertThat(fleet.runSuccessfully("plan")).contains("has no capacity for a new task");
 
         fleet.edit("start-first", "stop-first");
         fleet.runSuccessfully("apply", "-auto-approve");
         assertThat(fleet.runSuccessfully("plan").contains("No changes")).isTrue();
+    }
+
+    @Test
+    void a_plan_counts_the_task_that_a_failed_start_first_update_has_left() throws IOException {
+        Fleet fleet = new Fleet(
+                directory,
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 2  max_per_node = 1 }");
+        fleet.swarm().lacks("web:2");
+        fleet.edit("web:1", "web:2");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("has no capacity");
+        assertThat(fleet.run("apply", "-auto-approve").exit()).isEqualTo(9);
+
+        assertThat(fleet.runSuccessfully("plan"))
+                .containsIgnoringWhitespaces("has no capacity for a new task", "has left 1 more task");
     }
 }

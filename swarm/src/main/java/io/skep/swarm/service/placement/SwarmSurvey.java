@@ -7,6 +7,7 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +18,14 @@ import java.util.Set;
  *
  * @param taskNodes the ID of the node of each task that is starting or running, by service ID; empty if the tasks were
  *     not read
+ * @param surplusTasks how many tasks share a slot with another that the swarm still wants, by service ID. A start-first
+ *     update adds them.
  */
 public record SwarmSurvey(
-        List<NodeView> nodes, List<SwarmService> services, Optional<Map<String, List<String>>> taskNodes) {
+        List<NodeView> nodes,
+        List<SwarmService> services,
+        Optional<Map<String, List<String>>> taskNodes,
+        Map<String, Long> surplusTasks) {
     private static final Set<String> LIVE_STATES =
             Set.of("assigned", "accepted", "preparing", "ready", "starting", "running");
 
@@ -42,19 +48,25 @@ public record SwarmSurvey(
     }
 
     private static SwarmSurvey withoutTasks(EngineReader manager) throws RemoteException, InterruptedException {
-        return new SwarmSurvey(manager.nodes(), SwarmService.list(manager), Optional.empty());
+        return new SwarmSurvey(manager.nodes(), SwarmService.list(manager), Optional.empty(), Map.of());
     }
 
     private SwarmSurvey withTasks(EngineReader manager) throws RemoteException, InterruptedException {
         Map<String, List<String>> byService = new HashMap<>();
+        Map<String, Long> surplus = new HashMap<>();
+        Set<String> slots = new HashSet<>();
         for (SwarmTask task : SwarmTask.list(manager)) {
+            // A wanted task that has ended is about to be restarted.
+            if (!task.isUnwanted() && !slots.add(task.serviceId() + "." + task.slot())) {
+                surplus.merge(task.serviceId(), 1L, Long::sum);
+            }
             if (LIVE_STATES.contains(task.state())) {
                 byService
                         .computeIfAbsent(task.serviceId(), _ -> new ArrayList<>())
                         .add(task.nodeId());
             }
         }
-        return new SwarmSurvey(nodes, services, Optional.of(byService));
+        return new SwarmSurvey(nodes, services, Optional.of(byService), surplus);
     }
 
     /** Returns the ID of the node of each of a service's tasks, or empty if the tasks were not read. */
