@@ -40,7 +40,15 @@ delete_machines() {
     docker network ls -q --filter "name=$name" | xargs -r docker network rm
 }
 
-failing_status() { ! run status; }
+# await_answer TEXT: waits until the first manager has noticed a failure. Until then, it holds every request for up to 20 s.
+await_answer() {
+    local deadline=$((SECONDS + 120)) answer=
+    until [[ $answer == *"$1"* ]]; do
+        [ "$SECONDS" -lt "$deadline" ] || fail "p0 did not say \"$1\" within two minutes, but: $answer"
+        sleep 1
+        answer=$(on -n p0 docker node ls 2>&1) || true # the error is an answer too
+    done
+}
 
 # row WORK OURS THEIRS
 row() { awk -v work="$1" -v ours="$2" -v theirs="$3" 'BEGIN { printf "| %s | %.1f | %.1f | %.2f |\n", work, ours, theirs, ours / theirs }'; }
@@ -54,20 +62,21 @@ row "Change one service" "$change" "$update"
 destroy=$(seconds run destroy -auto-approve)
 
 quietly run apply -auto-approve
-if [ "$managers" -ge 3 ]; then
-    healthy=$(seconds run status)
-    for ((index = 1; index < managers; index++)); do quietly docker kill "$(machines "p$index\$")"; done
-    sleep 20 # until the leader has stepped down
-    leaderless=$(seconds failing_status)
-    row "status without a quorum" "$leaderless" "$healthy"
-    quietly run apply -auto-approve '-target=host.p'
-fi
 delete=$(seconds delete_machines)
 row "Tear down" "$destroy" "$delete"
+[ "$managers" -ge 3 ] || exit 0
 
-if [ "$managers" -ge 3 ]; then
-    quietly run apply -auto-approve
-    quietly docker kill "$(machines 'p1$')"
-    destroy=$(seconds run destroy -auto-approve)
-    row "Tear down with a dead manager" "$destroy" "$delete"
-fi
+quietly run apply -auto-approve
+quietly docker kill "$(machines 'p1$')"
+await_answer Unreachable
+destroy=$(seconds run destroy -auto-approve)
+row "Tear down with a dead manager" "$destroy" "$delete"
+
+quietly run apply -auto-approve
+healthy=$(seconds run status)
+for ((index = 1; index < managers; index++)); do quietly docker kill "$(machines "p$index\$")"; done
+await_answer "does not have a leader"
+leaderless=$(seconds run status)
+grep -q "lost quorum" "$work/output" || fail "status did not report the lost quorum"
+row "status without a quorum" "$leaderless" "$healthy"
+quietly delete_machines

@@ -38,7 +38,7 @@ public final class LabDriver implements Driver, PowerControl {
     private final HostImage images;
     private final CapabilityDetector capabilities;
     private final Map<TopologyKey, SharedLabResources> sharedResourcesByTopology = new ConcurrentHashMap<>();
-    private volatile Optional<DockerEndpoint> cachedEngine = Optional.empty();
+    private Optional<DockerEndpoint> cachedEngine = Optional.empty();
 
     /** Creates a driver for the engine that this machine's docker CLI uses. */
     public LabDriver() {
@@ -243,7 +243,7 @@ public final class LabDriver implements Driver, PowerControl {
     }
 
     /** Returns the engine's endpoint. It is cached, because every docker command starts a process. */
-    private DockerEndpoint engine() throws RemoteException, InterruptedException {
+    private synchronized DockerEndpoint engine() throws RemoteException, InterruptedException {
         if (cachedEngine.isEmpty()) {
             cachedEngine = Optional.of(DockerEndpoint.of(docker));
         }

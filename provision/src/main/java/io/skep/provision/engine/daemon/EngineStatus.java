@@ -36,18 +36,28 @@ public record EngineStatus(
             + "\"root\":{{json .DockerRootDir}},\"containers\":{{json .Containers}},\"images\":{{json .Images}},"
             + "\"swarm\":{{json .Swarm.LocalNodeState}}}";
 
+    /** Starting dockerd for its version costs as much as all the rest, so the engine answers if it runs that very file. */
     private static final String SCRIPT =
             """
             command -v dockerd > /dev/null || exit 0
-            echo "installed $(dockerd --version)"
+            server=
+            if %s; then
+              server=$(timeout 30 docker version --format '{{json .Server}}')
+            fi
+            running=${server#*'"Version":"'}
+            if [ "$running" != "$server" ] && [ "/proc/$(cat /var/run/docker.pid 2> /dev/null)/exe" -ef "$(command -v dockerd)" ]; then
+              echo "installed Docker version ${running%%%%'"'*}"
+            else
+              echo "installed $(dockerd --version)"
+            fi
             [ ! -e %s ] || echo pending
             dpkg-query -W -f '${db:Status-Status}\n' docker.io docker-ce containerd containerd.io runc 2> /dev/null |
               grep -qE '^(unpacked|half-|triggers-)' && echo unfinished
-            if %s; then
-              echo "version $(timeout 30 docker version --format '{{json .Server}}')"
+            if [ -n "$server" ]; then
+              echo "version $server"
               echo "info $(timeout 30 docker info --format '%s')"
             fi
-            """.formatted(EngineFiles.BACKUP_DIRECTORY, Rootless.SAFE_TO_QUERY, INFO_FORMAT);
+            """.formatted(Rootless.SAFE_TO_QUERY, EngineFiles.BACKUP_DIRECTORY, INFO_FORMAT);
 
     /**
      * Reads the {@link EngineStatus} of a host. A stopped engine is not queried, because socket activation would start it.
