@@ -6,22 +6,32 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Released commands, flags and topology fields are still accepted. */
 class CommandsAndFieldsTest {
+    private static Set<String> commands = Set.of();
+    private static Set<String> fields = Set.of();
+
+    @BeforeAll
+    static void listThisBuild(@TempDir Path scratch) {
+        commands = CommandList.current(scratch);
+        fields = FieldList.current(scratch);
+    }
+
     @ParameterizedTest
     @MethodSource(Release.ALL)
-    void every_command_and_flag_is_accepted(Release release, @TempDir Path scratch) throws IOException {
-        assertNoneRemoved(release.lines("commands.txt", "commands-extra.txt"), CommandList.current(scratch));
+    void every_command_and_flag_is_accepted(Release release) throws IOException {
+        assertNoneRemoved(release.lines("commands"), commands);
     }
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void every_field_is_in_the_schema(Release release) throws IOException {
-        assertNoneRemoved(release.lines("fields.txt", "fields-extra.txt"), FieldList.current());
+        assertNoneRemoved(release.lines("fields"), fields);
     }
 
     private static void assertNoneRemoved(List<String> released, Set<String> current) {

@@ -31,4 +31,18 @@ class HttpStateDocumentTest {
             assertThat(project.run("output", "-raw", "replicas").strip()).isEqualTo("3");
         }
     }
+
+    @ParameterizedTest
+    @MethodSource(Release.SINCE_0_3)
+    void the_owner_keeps_another_workspace_out(Release release) throws Exception {
+        Project project = release.fixture("http", target);
+        // The server has the same document at every workspace's address.
+        try (HttpStateServer server = new HttpStateServer(Files.readAllBytes(project.file("state.document")))) {
+            project.setEnv("SKEP_VAR_address", server.address());
+            project.setEnv("SKEP_WORKSPACE", "eu");
+
+            assertThat(project.expectExit(1, "state", "list").err().replaceAll("[\\s│]+", " "))
+                    .contains("belongs to workspace \"default\" of the project \"http\"");
+        }
+    }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A program that was written against the released Java types still compiles and links. */
 class JavaApiTest {
-    private final Map<String, TypeDeclaration> currentTypes = new HashMap<>();
+    private static final Map<String, TypeDeclaration> CURRENT_TYPES = new HashMap<>();
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
@@ -24,7 +24,7 @@ class JavaApiTest {
         List<String> removed = new ArrayList<>();
         for (TypeDeclaration released : releasedTypes(release).values()) {
             TypeDeclaration type = current(released.name());
-            List<TypeDeclaration> hierarchy = hierarchy(type, this::current);
+            List<TypeDeclaration> hierarchy = hierarchy(type, JavaApiTest::current);
             Set<String> names = hierarchy.stream().map(TypeDeclaration::name).collect(Collectors.toSet());
             // A member may move to a supertype.
             Set<String> members = hierarchy.stream()
@@ -55,7 +55,7 @@ class JavaApiTest {
                 continue;
             }
             Set<String> before = abstractMethods(released, name -> types.getOrDefault(name, current(name)));
-            abstractMethods(current(released.name()), this::current).stream()
+            abstractMethods(current(released.name()), JavaApiTest::current).stream()
                     .filter(method -> !before.contains(method))
                     .forEach(method -> added.add(released.name() + " has the new abstract method " + method));
             // javap does not print "sealed".
@@ -68,14 +68,13 @@ class JavaApiTest {
 
     private static Map<String, TypeDeclaration> releasedTypes(Release release) throws IOException {
         Map<String, TypeDeclaration> types = new LinkedHashMap<>();
-        TypeDeclaration.parse(release.lines("java-api.txt", "java-api-extra.txt"))
-                .forEach(type -> types.put(type.name(), type));
+        TypeDeclaration.parse(release.lines("java-api")).forEach(type -> types.put(type.name(), type));
         assertThat(types).isNotEmpty();
         return types;
     }
 
-    private TypeDeclaration current(String name) {
-        return currentTypes.computeIfAbsent(name, TypeDeclaration::current);
+    private static TypeDeclaration current(String name) {
+        return CURRENT_TYPES.computeIfAbsent(name, TypeDeclaration::current);
     }
 
     /** Returns the type and all its supertypes, subtypes first. */

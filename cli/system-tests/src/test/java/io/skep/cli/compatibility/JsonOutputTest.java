@@ -20,7 +20,7 @@ class JsonOutputTest {
     @MethodSource(Release.ALL)
     void commands_keep_their_exit_codes_and_json_keys(Release release, @TempDir Path target) throws Exception {
         Project project = release.fixture("json", target);
-        List<String> recording = release.lines("json-output.txt");
+        List<String> recording = release.lines("json-output");
         assertThat(recording).isNotEmpty();
 
         List<String> removed = new ArrayList<>();

@@ -1,14 +1,25 @@
 package io.skep.cli.compatibility;
 
+import io.skep.cli.Main;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.provider.protocol.Providers;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Runs skep in a project directory, in this process, with a fake clock and an environment of its own. */
@@ -19,6 +30,7 @@ final class Project {
     private final Path directory;
     private final FakePace clock = new FakePace();
     private final Map<String, String> environment = new HashMap<>();
+    private Optional<Providers> providers = Optional.empty();
 
     Project(Path directory) {
         this.directory = directory;
@@ -46,12 +58,43 @@ final class Project {
         environment.put(variable, value);
     }
 
+    void useProviders(Providers replacement) {
+        providers = Optional.of(replacement);
+    }
+
     void advanceClock(Duration duration) throws InterruptedException {
         clock.pause(duration);
     }
 
     SimulatedSkep.RunResult execute(String... arguments) {
-        return new SimulatedSkep(directory, clock).with(environment).run(arguments);
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Components real = Components.real();
+        Components components = providers.map(real::with).orElse(real);
+        CommandContext context = new CommandContext(
+                InputStream.nullInputStream(),
+                new PrintWriter(out),
+                new PrintWriter(err),
+                Map.copyOf(environment),
+                _ -> Terminal.NONE,
+                clock,
+                () -> components);
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(arguments))
+                        .toList(),
+                context);
+        return new SimulatedSkep.RunResult(exit, out.toString(), err.toString());
+    }
+
+    /** Returns the command line that runs this build in a process of its own. */
+    static List<String> processArguments(String... arguments) {
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+        return Stream.concat(java, Stream.of(arguments)).toList();
     }
 
     /** Runs a command that must end with the given exit code. */

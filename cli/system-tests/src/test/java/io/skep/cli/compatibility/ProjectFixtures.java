@@ -41,6 +41,30 @@ final class ProjectFixtures {
             output "replicas" { value = var.replicas }
             """;
 
+    /** What the reports of the project {@code json} need to fill their lists. */
+    private static final String REPORTED = """
+            host "worker" {
+              driver "simulated" {}
+              engine { version = "28.5" }
+              swarm { role = "worker" }
+            }
+
+            volume "db" {
+              host = host.manager
+              backup {
+                repository = "s3:https://s3.example.org/backups/shop"
+                password   = sensitive(file("token.txt"))
+                schedule   = "0 3 * * *"
+              }
+            }
+
+            service "report" {
+              image    = "busybox:1.37"
+              mode     = "replicated-job"
+              schedule = "0 4 * * *"
+            }
+            """;
+
     private static final String TEST = """
             run "deploy" {
               assert {
@@ -63,7 +87,10 @@ final class ProjectFixtures {
     private ProjectFixtures() {}
 
     static void write(Path fixtures) throws IOException, InterruptedException {
-        project(fixtures.resolve("json")).write("tests/deploy.skeptest.hcl", TEST);
+        Project json = project(fixtures.resolve("json"));
+        json.write("more.hcl", REPORTED);
+        json.write("token.txt", "fixture-token");
+        json.write("tests/deploy.skeptest.hcl", TEST);
         writeLocked(project(fixtures.resolve("locked")));
         writeHttp(project(fixtures.resolve("http")));
     }

@@ -1,91 +1,122 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.context.SkepVersion;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Records the build on the class path as a release. The argument is the release's directory, which must already hold
- * {@code commands.txt} and {@code fields.txt}. See docs/reference/compatibility.md.
+ * Records the build on the class path as a release. The argument is the directory of all releases. {@code ./dev record}
+ * runs it; see docs/reference/compatibility.md.
  */
 final class RecordRelease {
-    /** Types that {@code java-api.txt} omits although the types in it cannot be used without them. */
-    private static final List<String> EXTRA_TYPES = List.of(
-            "io.skep.cli.simulated.SimulatedSkep$Left",
-            "io.skep.drivers.contract.HostContract",
-            "io.skep.plans.remote.HostTrust$PublicKey",
-            "io.skep.plans.schema.Type$Text");
+    /** The types to record beside those of the earlier releases. */
+    private static final List<String> NEW_TYPES = List.of("io.skep.cli.simulated.SimulatedSkep$RunResult");
 
-    /** The commands whose JSON output is recorded. They run in this order in the project {@code json}. */
+    /** The commands whose JSON output is recorded, with any exit code but 0. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(
             "version -json",
             "validate -json",
-            "plan -json -var=replicas=many",
-            "plan -json -detailed-exitcode -out=next.plan",
+            "plan -json -var=replicas=many # exit 1",
+            "plan -json -detailed-exitcode -out=next.plan # exit 2",
             "show -json next.plan",
             "apply -json next.plan",
-            "apply -json next.plan",
+            "apply -json next.plan # exit 5",
             "output -json",
             "status -json",
             "ps -json",
             "doctor -json",
-            "audit -json",
+            "audit -json # exit 1",
             "exec -json -all -- hostname",
-            "rebalance -json",
+            "drain -json worker",
+            "activate -json worker",
+            "rebalance -json -auto-approve",
+            "volume backup -json db",
+            "volume list -json",
+            "volume snapshots -json db",
+            "history -json",
+            "show -json",
             "orphans -json",
             "lock show -json",
             "test -json",
+            "destroy -json -auto-approve -target=host.worker",
             "destroy -json -auto-approve");
 
     private RecordRelease() {}
 
     public static void main(String[] arguments) throws Exception {
-        Release release = new Release(Path.of(arguments[0]).toAbsolutePath());
+        Path root = Path.of(arguments[0]);
+        Path directory = root.resolve(SkepVersion.NUMBER);
+        if (Files.exists(directory)) {
+            throw new IllegalStateException(directory + " exists, and the record of a release never changes."
+                    + " Raise the version, or delete the directory if this version is not released yet.");
+        }
         Path scratch = Files.createTempDirectory("skep-release");
+        Path empty = Files.createDirectory(scratch.resolve("empty"));
+        Release release = new Release(Files.createDirectory(scratch.resolve("release")));
 
-        writeExtra(release, "commands", CommandList.current(Files.createDirectory(scratch.resolve("empty"))));
-        writeExtra(release, "fields", FieldList.current());
-        write(
-                release,
-                "java-api-extra.txt",
-                EXTRA_TYPES.stream()
-                        .flatMap(type -> TypeDeclaration.javap(type).stream())
-                        .toList());
+        write(release, "commands", CommandList.current(empty));
+        write(release, "fields", FieldList.current(empty));
+        write(release, "java-api", javaApi(Release.in(root)));
 
-        Path fixtures = Files.createDirectory(scratch.resolve("fixtures"));
+        Path stored = scratch.resolve("stored");
+        write(release, "addresses", StoredFixtures.write(stored, scratch));
+        pack(release, stored);
+
+        Path fixtures = scratch.resolve("fixtures");
         ProjectFixtures.write(fixtures);
         ArchiveFixtures.write(fixtures, scratch);
         MachineStoreFixture.write(fixtures.resolve("machine"));
-        ProjectFixtures.anonymizeLocks(fixtures);
-        String archive = release.directory().resolve("fixtures.tar.gz").toString();
-        Tar.run("-czf", archive, "--owner=0", "--group=0", "--sort=name", "-C", fixtures.toString(), ".");
+        ProviderFixture.write(fixtures.resolve("provider"), scratch);
+        pack(release, fixtures);
 
-        write(release, "json-output.txt", jsonOutput(release.fixture("json", scratch)));
+        write(release, "json-output", jsonOutput(release.fixture("json", scratch)));
+
+        // Only now, so that a failure leaves no partial record.
+        Files.createDirectory(directory);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(release.directory())) {
+            for (Path file : files) {
+                Files.move(file, directory.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    private static List<String> javaApi(List<Release> earlier) throws IOException {
+        Set<String> types = new TreeSet<>(NEW_TYPES);
+        for (Release release : earlier) {
+            TypeDeclaration.parse(release.lines("java-api")).forEach(type -> types.add(type.name()));
+        }
+        return types.stream()
+                .flatMap(type -> TypeDeclaration.javap(type).stream())
+                .toList();
+    }
+
+    private static void pack(Release release, Path projects) throws IOException, InterruptedException {
+        ProjectFixtures.anonymizeLocks(projects);
+        String archive =
+                release.directory().resolve(projects.getFileName() + ".tar.gz").toString();
+        Tar.run("-czf", archive, "--owner=0", "--group=0", "--sort=name", "-C", projects.toString(), ".");
     }
 
     private static List<String> jsonOutput(Project project) {
         List<String> lines = new ArrayList<>();
         for (String command : JSON_COMMANDS) {
-            SimulatedSkep.RunResult result = project.execute(command.split(" ", -1));
-            lines.add("$ skep " + command + " # exit " + result.exit());
-            lines.addAll(JsonShape.of(result.out()));
+            String[] parts = command.split(" # exit ", -1);
+            int exit = parts.length == 1 ? 0 : Integer.parseInt(parts[1]);
+            lines.add("$ skep " + parts[0] + " # exit " + exit);
+            lines.addAll(JsonShape.of(
+                    project.expectExit(exit, parts[0].split(" ", -1)).out()));
         }
         return lines;
     }
 
-    private static void writeExtra(Release release, String list, Set<String> current) throws IOException {
-        release.lines(list + ".txt").forEach(current::remove);
-        write(release, list + "-extra.txt", current);
-    }
-
-    /** Fails if the file exists, so that a recorded release is never overwritten. */
-    private static void write(Release release, String file, Collection<String> lines) throws IOException {
-        Files.write(release.directory().resolve(file), lines, StandardOpenOption.CREATE_NEW);
+    private static void write(Release release, String list, Collection<String> lines) throws IOException {
+        Files.write(release.directory().resolve(list + ".txt"), lines);
     }
 }

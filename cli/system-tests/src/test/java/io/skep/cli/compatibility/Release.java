@@ -15,23 +15,44 @@ record Release(Path directory) {
     /** The {@code @MethodSource} that runs a test once for each release. */
     static final String ALL = "io.skep.cli.compatibility.Release#all";
 
+    /** The {@code @MethodSource} for the formats that 0.3.0 introduced. */
+    static final String SINCE_0_3 = "io.skep.cli.compatibility.Release#sinceThird";
+
+    /** The {@code @MethodSource} for a test that needs a fixture, but not that of each release. */
+    static final String FIRST = "io.skep.cli.compatibility.Release#first";
+
+    static List<Release> first() throws IOException, URISyntaxException {
+        return all().subList(0, 1);
+    }
+
+    static List<Release> sinceThird() throws IOException, URISyntaxException {
+        return all().stream()
+                .filter(release -> !release.toString().matches("0\\.[12]\\.0"))
+                .toList();
+    }
+
     static List<Release> all() throws IOException, URISyntaxException {
         URL root = Objects.requireNonNull(Release.class.getResource("/released"), "test resource /released");
-        try (Stream<Path> entries = Files.list(Path.of(root.toURI()))) {
+        return in(Path.of(root.toURI()));
+    }
+
+    static List<Release> in(Path root) throws IOException {
+        try (Stream<Path> entries = Files.list(root)) {
             return entries.filter(Files::isDirectory).sorted().map(Release::new).toList();
         }
     }
 
-    /** Returns the lines of the given files, in order. */
-    List<String> lines(String... files) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (String file : files) {
-            lines.addAll(Files.readAllLines(directory.resolve(file)));
+    /** Returns the lines of a list. Before 0.3.0, a list may continue in {@code NAME-extra.txt}. */
+    List<String> lines(String list) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(directory.resolve(list + ".txt")));
+        Path extra = directory.resolve(list + "-extra.txt");
+        if (Files.exists(extra)) {
+            lines.addAll(Files.readAllLines(extra));
         }
         return lines;
     }
 
-    /** Extracts one project of {@code stored.tar.gz} into {@code target}. */
+    /** Extracts {@code stored.tar.gz} into {@code target}, and returns one project. */
     Project stored(String name, Path target) throws IOException, InterruptedException {
         Path project = Tar.extract(directory.resolve("stored.tar.gz"), name, target);
         // These projects were written in real time. The clock starts after the lease of a held lock has expired.
@@ -39,7 +60,7 @@ record Release(Path directory) {
                 project, Files.getLastModifiedTime(project).toInstant().plusSeconds(3600));
     }
 
-    /** Extracts one project of {@code fixtures.tar.gz} into {@code target}. The clock starts where the recorder's did. */
+    /** Extracts {@code fixtures.tar.gz} into {@code target}, and returns one project. Its clock starts where the recorder's did. */
     Project fixture(String name, Path target) throws IOException, InterruptedException {
         return new Project(Tar.extract(directory.resolve("fixtures.tar.gz"), name, target));
     }

@@ -2,6 +2,7 @@ package io.skep.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,32 +14,13 @@ import tools.jackson.databind.JsonNode;
 
 /** The state, journal and saved plan in the projects of {@code stored.tar.gz} are still usable. */
 class StoredProjectsTest {
-    private static final List<String> SHOP = List.of(
-            "config.shop_page",
-            "engine.manager",
-            "engine.worker[0]",
-            "engine.worker[1]",
-            "host.manager",
-            "host.worker[0]",
-            "host.worker[1]",
-            "network.shop_default",
-            "network.shop_front",
-            "node.manager",
-            "node.worker[0]",
-            "node.worker[1]",
-            "secret.shop_db_password",
-            "service.shop_cache",
-            "service.shop_db",
-            "service.shop_web",
-            "swarm.cluster");
-
     @TempDir
     private Path target;
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void an_unencrypted_state_plans_no_changes(Release release) throws Exception {
-        assertShopIsDeployed(release.stored("clear", target));
+        assertDeployed(release, release.stored("clear", target));
     }
 
     @ParameterizedTest
@@ -49,23 +31,26 @@ class StoredProjectsTest {
 
         project.setEnv("SKEP_STATE_PASSPHRASE", Project.PASSPHRASE);
 
-        assertShopIsDeployed(project);
+        assertDeployed(release, project);
     }
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void a_saved_plan_applies(Release release) throws Exception {
         Project project = release.stored("saved-plan", target);
+        List<String> services = release.lines("addresses").stream()
+                .filter(address -> address.startsWith("service."))
+                .toList();
 
         assertThat(project.json("show", "-json", "next.plan")
                         .at("/impact/drains")
                         .isArray())
                 .isTrue();
-        assertThat(project.run("show", "-html", "next.plan")).contains("service.shop_cache");
-        assertThat(project.run("show", "-markdown", "next.plan")).contains("service.shop_cache");
+        assertThat(project.run("show", "-html", "next.plan")).contains(services);
+        assertThat(project.run("show", "-markdown", "next.plan")).contains(services);
         project.run("apply", "next.plan");
 
-        assertShopIsDeployed(project);
+        assertDeployed(release, project);
     }
 
     @Test
@@ -81,25 +66,41 @@ class StoredProjectsTest {
     @MethodSource(Release.ALL)
     void a_killed_apply_converges_on_the_hosts_in_its_journal(Release release) throws Exception {
         Project project = release.stored("killed", target);
-        assertThat(project.run("state", "list").lines())
-                .filteredOn(address -> address.startsWith("host."))
-                .hasSize(23);
+        int hosts = (int) project.run("state", "list")
+                .lines()
+                .filter(address -> address.startsWith("host."))
+                .count();
 
         project.expectExit(2, "plan", "-detailed-exitcode", "-out=resume.plan");
         assertThat(project.json("show", "-json", "resume.plan").path("resource_changes"))
                 .filteredOn(change -> change.path("type").asString().equals("host"))
                 .extracting(change -> change.at("/change/actions/0").asString())
-                .containsOnly("no-op");
+                .containsOnly("no-op")
+                .hasSize(hosts);
         project.run("apply", "resume.plan");
 
         project.assertEmptyPlan();
         JsonNode swarm = project.json("status", "-json").path("swarm");
-        assertThat(swarm.path("nodes")).hasSize(23);
-        assertThat(swarm.at("/services/0/running").asInt()).isEqualTo(40);
+        assertThat(swarm.path("nodes")).hasSize(hosts);
+        assertThat(swarm.at("/services/0/running").asInt())
+                .isPositive()
+                .isEqualTo(swarm.at("/services/0/wanted").asInt());
     }
 
-    private static void assertShopIsDeployed(Project project) {
-        assertThat(project.run("state", "list").lines()).containsExactlyInAnyOrderElementsOf(SHOP);
+    @ParameterizedTest
+    @MethodSource(Release.SINCE_0_3)
+    void the_module_lock_file_selects_the_cached_commit(Release release) throws Exception {
+        Project project = release.stored("clear", target);
+        project.run("validate");
+
+        Files.delete(project.file("skep.lock"));
+
+        assertThat(project.expectExit(1, "validate").err()).contains("skep.lock");
+    }
+
+    /** The empty plan shows that the state holds nothing else. */
+    private static void assertDeployed(Release release, Project project) throws IOException {
+        assertThat(project.run("state", "list").lines()).containsAll(release.lines("addresses"));
         project.assertEmptyPlan();
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 final class Tar {
     private Tar() {}
 
-    /** Extracts one top-level directory of an archive and returns its path. */
+    /** Extracts an archive, and returns the path of one of its top-level directories. */
     static Path extract(Path archive, String name, Path target) throws IOException, InterruptedException {
-        run("-xzf", archive.toString(), "--no-same-owner", "-C", target.toString(), "./" + name);
+        run("-xzf", archive.toString(), "--no-same-owner", "-C", target.toString());
         return target.resolve(name);
     }
 
