@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class UpgradesTest {
     private Path directory;
 
     private final List<String> restartedHosts = new ArrayList<>();
+    private final List<String> operations = new ArrayList<>();
     private final List<String> replicaShortfalls = new ArrayList<>();
     private final TreeSet<String> brokenHosts = new TreeSet<>();
     private boolean watching;
@@ -99,6 +101,24 @@ class UpgradesTest {
         assertThat(replicaShortfalls).isEmpty();
         assertThat(availabilities()).containsOnly("active");
         assertThat(skep.run("plan").out()).contains("No changes.");
+    }
+
+    @Test
+    void downloads_everywhere_first_and_starts_a_container_right_after_each_restart() throws IOException {
+        writeTopology(TOPOLOGY.replace("27.5", "28.5"));
+
+        assertThat(skep.run("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
+
+        assertThat(operations)
+                .filteredOn(operation -> operation.contains("--download-only"))
+                .hasSize(7)
+                .allMatch(operation -> operation.startsWith("idle "));
+        assertThat(operations.stream()
+                        .gather(Gatherers.windowSliding(2))
+                        .filter(pair -> pair.getFirst().contains("systemctl restart docker"))
+                        .map(List::getLast))
+                .hasSize(7)
+                .allMatch(operation -> operation.contains("skep-container-check"));
     }
 
     @Test
@@ -242,6 +262,9 @@ class UpgradesTest {
 
         @Override
         public void before(String host, String operation) throws RemoteException {
+            if (watching) {
+                operations.add(availabilities().stream().allMatch("active"::equals) ? "idle " + operation : operation);
+            }
             if (watching && operation.contains("systemctl restart docker")) {
                 if (brokenHosts.contains(host)) {
                     throw new RemoteException(host + ": the engine does not start", false);

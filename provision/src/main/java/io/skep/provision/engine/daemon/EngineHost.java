@@ -97,6 +97,13 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
      */
     public Optional<String> restartAndVerify(EngineSpec spec, boolean reopenSockets)
             throws RemoteException, InterruptedException {
+        Optional<String> problem = restart(spec, reopenSockets);
+        return problem.isPresent() ? problem : checkHealth(readStatus(), spec);
+    }
+
+    /** Starts or restarts the engine, and returns the problem if it does not respond. The caller must check its health. */
+    public Optional<String> restart(EngineSpec spec, boolean reopenSockets)
+            throws RemoteException, InterruptedException {
         ServiceControl service = service();
         if (spec.isRootless() && spec.dataRoot().isPresent()) {
             EngineFiles.requireSuccess(connection.run(
@@ -121,7 +128,7 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
                     .findFirst();
             return refusal.isPresent() ? refusal : Optional.of(readFailureLog());
         }
-        return checkHealth(readStatus(), spec);
+        return Optional.empty();
     }
 
     private CommandResult runRestart(Command restart) throws RemoteException, InterruptedException {
@@ -149,10 +156,13 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public Optional<String> checkHealth(EngineStatus status, EngineSpec spec)
             throws RemoteException, InterruptedException {
         Optional<String> problem = checkRunning(status, spec);
-        return problem.isPresent()
-                ? problem
-                : ContainerCheck.findFailure(this, List.of())
-                        .map(reason -> "it is running but cannot start a container: " + reason);
+        return problem.isPresent() ? problem : checkContainer();
+    }
+
+    /** Returns the problem if the engine cannot start a container. */
+    public Optional<String> checkContainer() throws RemoteException, InterruptedException {
+        return ContainerCheck.findFailure(this, List.of())
+                .map(reason -> "it is running but cannot start a container: " + reason);
     }
 
     /** Returns the problem if the engine is not running as the spec describes. */

@@ -109,7 +109,7 @@ public record InstallEngine(
             PreviousEngine previousEngine = new PreviousEngine(host, previousVersion, swarmMember);
             try {
                 after = verifyRunning(host, after, desired, !before.installed());
-                previousEngine.checkMembership();
+                previousEngine.checkMembership(after);
             } catch (UserError e) {
                 if (!canRollBack) {
                     throw e;
@@ -262,18 +262,24 @@ public record InstallEngine(
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
         Optional<String> version = desired.version();
         boolean restarts = !status.isOperational() || status.needsRestart();
-        Optional<String> problem = restarts ? host.restartAndVerify(expected) : host.checkHealth(status, expected);
+        Optional<String> problem = restarts ? host.restart(expected, false) : host.checkHealth(status, expected);
+        EngineStatus verified = status;
+        if (restarts && problem.isEmpty()) {
+            // A manager reports its status only once it has found its leader. The container starts in the meantime.
+            Optional<String> containerProblem = host.checkContainer();
+            verified = host.readStatus();
+            problem = host.checkRunning(verified, expected).or(() -> containerProblem);
+        }
         if (problem.isPresent() && expected.listenAddress().isPresent()) {
             // The packages may have opened the socket before systemd read the TLS listen address.
             problem = host.restartAndVerify(expected, true);
-            restarts = true;
+            verified = problem.isEmpty() ? host.readStatus() : verified;
         }
         if (problem.isPresent()) {
             throw firstInstall
                     ? host.rollBack(problem.get(), false, false)
                     : new UserError(host.name() + ": Docker Engine is not running correctly: " + problem.get());
         }
-        EngineStatus verified = restarts ? host.readStatus() : status;
         String running = verified.daemon().map(EngineStatus.Running::version).orElse("");
         if (version.filter(constraint -> !EngineVersion.matches(constraint, running))
                 .isPresent()) {

@@ -38,9 +38,13 @@ record PreviousEngine(EngineHost host, String version, boolean wasInSwarm) {
                 .isPresent();
     }
 
-    /** Fails if the previous engine was in a swarm and the current one does not rejoin it in time. */
-    void checkMembership() throws RemoteException, InterruptedException {
-        if (!wasInSwarm) {
+    /**
+     * Fails if the previous engine was in a swarm and the current one does not rejoin it in time.
+     *
+     * @param current the status of the current engine, read since it started
+     */
+    void checkMembership(EngineStatus current) throws RemoteException, InterruptedException {
+        if (!wasInSwarm || isInSwarm(current)) {
             return;
         }
         Backoff backoff = host.context().backoff(REJOIN_TIMEOUT, POLL_INTERVAL);

@@ -114,6 +114,21 @@ class InstallEngineTest {
     }
 
     @Test
+    void reads_an_upgraded_swarm_member_once_and_after_its_container_check() throws Exception {
+        FakeEngineHost engine = FakeEngineHost.runningVersion("19.03.1").inSwarm();
+        AtomicInteger readsBeforeCheck = new AtomicInteger();
+        engine.host.stub(ContainerCheck.COMMAND.line(), () -> {
+            readsBeforeCheck.set(engine.statusReads());
+            return new CommandResult(0, "", "");
+        });
+
+        install(engine, SPEC);
+
+        assertThat(readsBeforeCheck).as("before and after the installation").hasValue(2);
+        assertThat(engine.statusReads()).isEqualTo(3);
+    }
+
+    @Test
     void performs_the_restart_that_an_interrupted_upgrade_missed() throws Exception {
         FakeEngineHost engine = FakeEngineHost.runningVersion("19.03.1").withBinary("20.10.24+dfsg1");
 

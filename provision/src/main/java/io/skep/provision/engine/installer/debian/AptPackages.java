@@ -18,18 +18,10 @@ import java.util.stream.Stream;
  *     data
  */
 record AptPackages(List<String> names, List<String> replaced) {
-    /**
-     * Prints nothing if the engine's package is already there, because resolving dependencies is slow. It also skips
-     * local sources, and URLs with credentials, which would show in an argument list. The sample ends after 4 MB or about
-     * two seconds.
-     */
+    /** Prints what there is to download. The sample ends after 4 MB or about two seconds. */
     private static final String DOWNLOADS_SCRIPT = """
-            eval "$(apt-config shell archives Dir::Cache::archives/d)"
-            ls "$archives"$1 > /dev/null 2>&1 && exit 0
-            shift
-            files=$(apt-get -qq -y --print-uris -o Acquire::ForceHash=SHA256 --no-install-recommends --allow-downgrades \\
-              --ignore-hold --allow-change-held-packages install "$@" |
-              grep -E "^'(mirror|http)[^ ]*' [^ ]+ [0-9]+ SHA256:" | grep -v "^'[^ /]*//[^ /]*@" | sort -k 3,3nr)
+            resolve || exit 0
+            files=$(fetchable | sort -k 3,3nr)
             [ -n "$files" ] || exit 0
             echo "directory $archives"
             printf '%s\\n' "$files" | sed 's/^[^ ]*/package/; s/ SHA256:/ /'
@@ -91,9 +83,11 @@ record AptPackages(List<String> names, List<String> replaced) {
      */
     Command install(List<String> packageSpecs) {
         return AptScript.of(FIND_APPARMOR
+                + AptResolution.of(packageSpecs)
+                + AptResolution.FIND_PREPARED
                 + """
-                held=$(apt-mark showhold)
-                [ -z "$held" ] || apt-mark unhold %1$s > /dev/null 2>&1
+                held=$(apt-mark showhold $indexless)
+                [ -z "$held" ] || apt-mark unhold %1$s $indexless > /dev/null 2>&1
                 away=
                 for package in %2$s; do
                   if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qE %4$s; then
@@ -106,7 +100,10 @@ record AptPackages(List<String> names, List<String> replaced) {
                   printf '#!/bin/sh\\n# skep, while it installs\\nexit 101\\n' > $policy
                   chmod 755 $policy
                 fi
-                apt install --no-install-recommends --allow-downgrades %3$s $apparmor $away
+                if [ -n "$prepared" ]; then
+                  [ -z "$away" ] && apt-get -s install --no-install-recommends $wanted $apparmor $prepared > /dev/null 2>&1 || prepared=
+                fi
+                apt install --no-install-recommends --allow-downgrades %3$s $apparmor $away $prepared
                 status=$?
                 if grep -qs '^# skep' $policy; then rm -f $policy; fi
                 [ -z "$away" ] || systemctl unmask docker.service docker.socket containerd.service > /dev/null 2>&1
@@ -115,12 +112,14 @@ record AptPackages(List<String> names, List<String> replaced) {
                                 String.join(" ", replaced),
                                 Command.quoteAll(packageSpecs),
                                 INSTALLED_STATES)
-                + markScript("hold", String.join(" ", names) + " $held") + "exit $status\n");
+                + markScript("hold", String.join(" ", names) + " $held", " $indexless") + "exit $status\n");
     }
 
     /** Returns a command that downloads packages into apt's cache without releasing holds. */
     static Command download(List<String> packageSpecs) {
         return AptScript.of(FIND_APPARMOR
+                + AptResolution.of(packageSpecs)
+                + AptResolution.EXIT_IF_FETCHED
                 + "apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
                 + Command.quoteAll(packageSpecs) + " $apparmor\n");
     }
@@ -141,7 +140,7 @@ record AptPackages(List<String> names, List<String> replaced) {
 
     /** Returns a command that releases the holds on these packages. */
     Command releaseHold() {
-        return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names)));
+        return Command.mutating("sh", "-c", markScript("unhold", String.join(" ", names), ""));
     }
 
     /**
@@ -193,14 +192,14 @@ record AptPackages(List<String> names, List<String> replaced) {
      * Returns a script fragment that runs {@code apt-mark} on the packages that are installed, because only those can
      * be held. It runs once for all, because apt rebuilds its cache after every change.
      */
-    private static String markScript(String verb, String packages) {
+    private static String markScript(String verb, String packages, String options) {
         return """
                 marked=
                 for package in %s; do
                   if dpkg-query -W -f '${db:Status-Status}' "$package" 2> /dev/null | grep -qx installed; then marked="$marked $package"; fi
                 done
-                [ -z "$marked" ] || apt-mark %s $marked > /dev/null
-                """.formatted(packages, verb);
+                [ -z "$marked" ] || apt-mark %s $marked%s > /dev/null
+                """.formatted(packages, verb, options);
     }
 
     /** Parses the output of {@code apt-cache madison}, which lists package versions from newest to oldest. */
@@ -218,11 +217,17 @@ record AptPackages(List<String> names, List<String> replaced) {
         return versions;
     }
 
-    /** Asks apt which packages an installation would download, and measures how fast the mirror delivers them. */
+    /**
+     * Asks apt which packages an installation would download, and measures how fast the mirror delivers them. Prints
+     * nothing if the engine's package is already there, because resolving dependencies is slow.
+     */
     static Command listDownloads(List<String> packageSpecs) {
         String engineFile = packageSpecs.getFirst().replace('=', '_').replace(":", "%3a") + "_*.deb";
-        List<String> args = new ArrayList<>(List.of("sh", "-c", DOWNLOADS_SCRIPT, "sh", engineFile));
-        args.addAll(packageSpecs);
-        return Command.readOnly(args.toArray(String[]::new));
+        String script = FIND_APPARMOR
+                + AptResolution.of(packageSpecs)
+                + "ls \"$archives\"$1 > /dev/null 2>&1 && exit 0\n"
+                + AptResolution.RESOLVE
+                + DOWNLOADS_SCRIPT;
+        return Command.readOnly("sh", "-c", script, "sh", engineFile);
     }
 }

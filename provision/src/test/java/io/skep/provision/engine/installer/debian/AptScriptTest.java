@@ -76,7 +76,8 @@ class AptScriptTest {
     @CsvSource({"true, true, docker.io apparmor", "true, false, docker.io", "false, true, docker.io"})
     void adds_apparmor_if_the_kernel_uses_it_and_a_source_has_it(boolean inKernel, boolean offered, String packages)
             throws Exception {
-        shell.stub("apt-get", "echo \"$*\" > ran");
+        shell.stub("apt-get", "echo \"$*\" > ran; case $* in *--print-uris*) exit 100;; esac");
+        shell.stub("apt-config", "echo archives=/nowhere/");
         shell.stub("apt-cache", offered ? "echo 'apparmor | 4.1.0-1'" : "true");
         shell.stub("apt-mark", "true");
         shell.stub("dpkg-query", "false");
