@@ -1,9 +1,9 @@
 package io.skep.cli.acceptance;
 
+import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +23,12 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
         Path images = Path.of(System.getProperty("skep.home"), "drivers/aws/src/test/resources/images.json");
         builder.environment().put("MOTO_AMIS_PATH", images.toString());
         Process process = builder.start();
-        awaitListening(process, port);
+        try {
+            TestProcesses.awaitListening(port, process);
+        } catch (AssertionError e) {
+            throw new IllegalStateException(
+                    "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port, e);
+        }
         return new Moto(process, URI.create("http://127.0.0.1:" + port + "/"), HttpClient.newHttpClient());
     }
 
@@ -47,18 +52,6 @@ record Moto(Process process, URI address, HttpClient client) implements AutoClos
         client.close();
         process.descendants().forEach(ProcessHandle::destroy);
         process.destroy();
-    }
-
-    private static void awaitListening(Process process, int port) throws InterruptedException {
-        for (int tries = 0; tries < 300 && process.isAlive(); tries++) {
-            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (IOException e) {
-                Thread.sleep(200);
-            }
-        }
-        throw new IllegalStateException(
-                "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port);
     }
 
     private static int freePort() throws IOException {

@@ -319,6 +319,7 @@ class ProviderHostsTest {
             }
             Thread.sleep(1000);
         }
-        throw failure;
+        throw new AssertionError(
+                "Timed out waiting until a manager reports a quorum: " + failure.getMessage(), failure);
     }
 }

@@ -260,7 +260,8 @@ class UpgradeTest {
             }
             Thread.sleep(1000);
         }
-        throw lastFailure;
+        throw new AssertionError(
+                "Timed out waiting until a manager lists the nodes: " + lastFailure.getMessage(), lastFailure);
     }
 
     /**

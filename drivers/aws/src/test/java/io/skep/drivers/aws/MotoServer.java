@@ -1,9 +1,9 @@
 package io.skep.drivers.aws;
 
+import io.skep.plans.backends.remote.TestProcesses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,15 +62,12 @@ final class MotoServer {
     }
 
     private void awaitListening() throws InterruptedException {
-        for (int attempt = 0; attempt < 300 && process.isAlive(); attempt++) {
-            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (IOException e) {
-                Thread.sleep(200);
-            }
+        try {
+            TestProcesses.awaitListening(port, process);
+        } catch (AssertionError e) {
+            throw new IllegalStateException(
+                    "Moto did not start. Run `bin/moto.sh " + port + "` to see why and how to install it.", e);
         }
-        throw new IllegalStateException(
-                "Moto did not start. Run `bin/moto.sh " + port + "` to see why and how to install it.");
     }
 
     private static int freePort() throws IOException {
