@@ -2,8 +2,14 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,5 +55,36 @@ class WeightTest {
         assertThat(loadedClasses)
                 .filteredOn(line -> HEAVY_CLASS_PREFIXES.stream().anyMatch(line::startsWith))
                 .isEmpty();
+    }
+
+    /** Java finds it while it searches for a provider that the bundled runtime lists but lacks. */
+    @Test
+    @Tag("lab")
+    void an_installed_skep_opens_ssh_connections_without_bouncy_castles_provider(@TempDir Path directory)
+            throws Exception {
+        int port;
+        try (ServerSocket unused = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            port = unused.getLocalPort();
+        }
+        Files.writeString(directory.resolve("main.hcl"), """
+                host "a" {
+                  driver "generic" {
+                    address = "127.0.0.1"
+                    port    = %d
+                  }
+                  engine {}
+                }
+                """.formatted(port));
+        ProcessBuilder plan = new ProcessBuilder(System.getProperty("skep.installation") + "/bin/skep", "plan")
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        // The start-up cache would load the classes of SSH whether or not they are used.
+        plan.environment().put("SKEP_JAVA_OPTS", "-XX:AOTMode=off -Xlog:class+load::none");
+
+        List<String> loadedClasses = plan.start().inputReader().readAllLines();
+
+        assertThat(loadedClasses)
+                .anyMatch(line -> line.startsWith("net.schmizz.sshj.SSHClient "))
+                .noneMatch(line -> line.startsWith("org.bouncycastle.jce.provider."));
     }
 }
