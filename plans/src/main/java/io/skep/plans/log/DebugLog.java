@@ -87,7 +87,7 @@ public final class DebugLog {
 
         /** The user information of a URL, and the value of anything named like a secret. */
         static final Pattern RECOGNIZABLE = Pattern.compile("(?<=://)[^/@\\s]+(?=@)"
-                + "|(?<=(?i:token|password|secret|signature|credential|apikey|api_key|access_key)=)[^&\\s'\"]+");
+                + "|(?<==)(?<=(?i:token|password|secret|signature|credential|apikey|api_key|access_key)=)[^&\\s'\"]+");
 
         static String redact(String text) {
             return RECOGNIZABLE

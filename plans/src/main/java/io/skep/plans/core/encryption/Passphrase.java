@@ -1,11 +1,12 @@
 package io.skep.plans.core.encryption;
 
 import io.skep.plans.failure.UserError;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.crypto.SecretKey;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -22,9 +23,13 @@ public final class Passphrase implements KeySource {
     private static final String KIND = "passphrase";
     private static final int MIN_LENGTH = 12;
 
+    /** The keys that this process derived, by passphrase and parameters, because it may open a state many times. */
+    private static final Map<Derivation, SecretKey> DERIVED_KEYS = new ConcurrentHashMap<>();
+
+    private record Derivation(ByteBuffer passphrase, Argon2 parameters) {}
+
     private final byte[] passphrase;
     private final Supplier<Argon2> newParameters;
-    private final Map<String, SecretKey> derivedKeys = new TreeMap<>();
     private Optional<Argon2> currentParameters = Optional.empty();
 
     /**
@@ -72,7 +77,8 @@ public final class Passphrase implements KeySource {
     }
 
     private SecretKey deriveKey(Argon2 parameters) {
-        return derivedKeys.computeIfAbsent(parameters.toString(), _ -> parameters.deriveKey(passphrase));
+        return DERIVED_KEYS.computeIfAbsent(
+                new Derivation(ByteBuffer.wrap(passphrase), parameters), _ -> parameters.deriveKey(passphrase));
     }
 
     /** Returns a fixed description that reveals nothing about the passphrase. */
