@@ -12,7 +12,14 @@ program=$(command -v "${SKEP_MOTO:-moto_server}") || {
 # The Python that has Moto stands beside it.
 PATH=$(dirname "$(readlink -f "$program")"):$PATH
 exec python3 - -H 127.0.0.1 -p "$port" <<'END'
+import functools
+import gc
 import threading
+
+# Moto's catalogs are millions of objects, which the collector would otherwise scan again and again.
+gc.set_threshold(200_000)
+
+from moto.core import responses
 from moto.server import DomainDispatcherApplication, main
 
 turn = threading.Lock()
@@ -25,5 +32,9 @@ def in_turn(*request):
 
 
 DomainDispatcherApplication.__call__ = in_turn
+# Moto works these out anew for every request.
+DomainDispatcherApplication.get_backend_for_host = functools.cache(DomainDispatcherApplication.get_backend_for_host)
+if hasattr(responses, "method_names_from_class"):
+    responses.method_names_from_class = functools.cache(responses.method_names_from_class)
 main()
 END

@@ -29,7 +29,7 @@ class AwsAccountTest {
     @TempDir
     private Path directory;
 
-    private final Ec2TestAccount account = Ec2TestAccount.create();
+    private final Ec2TestAccount account = Ec2TestAccount.of(MotoServer.DEFAULT_ACCOUNT);
     private final StrictEc2 ec2 = account.transport();
 
     private Site site(String region, String zone, String type, String image) {

@@ -77,6 +77,8 @@ class AwsDriverTest extends PoweredContract {
                 "test",
                 "AWS_ENDPOINT_URL",
                 MotoServer.shared().address().toString());
-        new ExampleRunner("aws", folder, environment).run(text -> text.replace("aws-example", topology), this::objects);
+        Ec2TestAccount used = Ec2TestAccount.of(MotoServer.DEFAULT_ACCOUNT);
+        new ExampleRunner("aws", folder, environment)
+                .run(text -> text.replace("aws-example", topology), () -> used.countResources(topology));
     }
 }

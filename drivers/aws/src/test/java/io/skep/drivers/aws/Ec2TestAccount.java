@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 
@@ -40,10 +42,21 @@ record Ec2TestAccount(StrictEc2 transport, Ec2Client client) {
     private static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(100, Duration.ofMillis(5));
     private static final RetryPolicy CONSISTENCY = RetryPolicy.ofAttempts(4, Duration.ofMillis(5));
 
+    private static final AtomicLong ACCOUNTS = new AtomicLong(100_000_000_000L);
+
+    /** Returns a new account. The emulator keeps terminated instances, and each one slows every request in its account. */
     static Ec2TestAccount create() {
+        return of(Long.toString(ACCOUNTS.incrementAndGet()));
+    }
+
+    static Ec2TestAccount of(String account) {
         try {
             MotoServer moto = MotoServer.shared();
-            return new Ec2TestAccount(new StrictEc2(moto.address()), client(moto.address(), REGION));
+            return new Ec2TestAccount(
+                    new StrictEc2(moto.address(), account),
+                    clientBuilder(moto.address(), REGION)
+                            .overrideConfiguration(requests -> requests.putHeader(MotoServer.ACCOUNT_HEADER, account))
+                            .build());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -52,12 +65,15 @@ record Ec2TestAccount(StrictEc2 transport, Ec2Client client) {
     }
 
     static Ec2Client client(URI endpoint, String region) {
+        return clientBuilder(endpoint, region).build();
+    }
+
+    private static Ec2ClientBuilder clientBuilder(URI endpoint, String region) {
         return Ec2Client.builder()
                 .httpClient(UrlConnectionHttpClient.create())
                 .endpointOverride(endpoint)
                 .region(Region.of(region))
-                .credentialsProvider(CREDENTIALS)
-                .build();
+                .credentialsProvider(CREDENTIALS);
     }
 
     Driver driver() {

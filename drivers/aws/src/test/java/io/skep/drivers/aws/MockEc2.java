@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +34,9 @@ public final class MockEc2 implements MockCloud {
 
     private record Guest(Guests owner, String name, Guests.Addresses addresses) {}
 
-    private static final AtomicLong ACCOUNTS = new AtomicLong(100_000_000_000L);
     private static final Pattern INSTANCE_ID = Pattern.compile("<instanceId>(i-\\w+)<");
     private static final Pattern SIGNED_REGION = Pattern.compile("/([^/]+)/ec2/aws4_request");
 
-    private final String account = Long.toString(ACCOUNTS.incrementAndGet());
     private final StrictEc2 ec2 = Ec2TestAccount.create().transport();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Set<String> regions = ConcurrentHashMap.newKeySet();
@@ -126,7 +123,6 @@ public final class MockEc2 implements MockCloud {
                             .uri(address().resolve("/"))
                             .putHeader("Authorization", signature)
                             .putHeader("Content-Type", "application/x-www-form-urlencoded")
-                            .putHeader("x-moto-account-id", account)
                             .build())
                     .contentStreamProvider(() -> new ByteArrayInputStream(form))
                     .build();

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class MotoServer {
 
+    static final String ACCOUNT_HEADER = "x-moto-account-id";
+
+    /** The account of a request without {@link #ACCOUNT_HEADER}. */
+    static final String DEFAULT_ACCOUNT = "123456789012";
+
     private static @Nullable MotoServer shared;
 
     private final Process process;

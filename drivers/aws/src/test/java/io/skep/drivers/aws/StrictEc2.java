@@ -43,11 +43,15 @@ final class StrictEc2 implements SdkHttpClient {
     /**
      * The server-side state that all clients share.
      *
+     * @param account the emulator's account, in which all requests are made
      * @param tokens the request and response for each client token
      * @param referencedGroups for each security group, the other groups that its rules refer to
      */
     private record ServerState(
-            Map<String, TokenUse> tokens, Map<String, Set<String>> referencedGroups, Ec2Faults cloudFaults) {}
+            String account,
+            Map<String, TokenUse> tokens,
+            Map<String, Set<String>> referencedGroups,
+            Ec2Faults cloudFaults) {}
 
     private static final String HIDDEN = "hidden";
     private static final String LATE = "late";
@@ -79,10 +83,10 @@ final class StrictEc2 implements SdkHttpClient {
         this.loseResponseAt = loseResponseAt;
     }
 
-    StrictEc2(URI server) {
+    StrictEc2(URI server, String account) {
         this(
                 server,
-                new ServerState(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new Ec2Faults()),
+                new ServerState(account, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new Ec2Faults()),
                 NEVER,
                 NEVER);
     }
@@ -240,6 +244,7 @@ final class StrictEc2 implements SdkHttpClient {
         byte[] form = formBody(request).replace("&NextToken=" + PAGED, "").getBytes(StandardCharsets.UTF_8);
         SdkHttpRequest redirected = request.httpRequest().toBuilder()
                 .putHeader("Content-Length", Integer.toString(form.length))
+                .putHeader(MotoServer.ACCOUNT_HEADER, state.account())
                 .protocol(server.getScheme())
                 .host(server.getHost())
                 .port(server.getPort())
