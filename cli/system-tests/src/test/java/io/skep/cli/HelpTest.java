@@ -33,6 +33,7 @@ class HelpTest {
 
     @TestFactory
     Stream<DynamicTest> every_command_has_examples_that_it_accepts() {
+        CommandLine parser = skep();
         return descendants(skep())
                 .map(command -> DynamicTest.dynamicTest(command.getCommandSpec().qualifiedName(), () -> {
                     String[] examples = command.getCommandSpec().usageMessage().footer();
@@ -44,7 +45,7 @@ class HelpTest {
                         List<String> arguments = List.of(example.substring(example.indexOf("skep ") + 5)
                                 .replace("'", "")
                                 .split(" ", -1));
-                        assertThat(skep().parseArgs(ArgumentNormalizer.normalize(arguments)
+                        assertThat(parser.parseArgs(ArgumentNormalizer.normalize(arguments)
                                                 .toArray(String[]::new))
                                         .hasSubcommand())
                                 .isTrue();

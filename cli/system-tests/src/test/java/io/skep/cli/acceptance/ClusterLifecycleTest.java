@@ -67,7 +67,7 @@ class ClusterLifecycleTest {
         skep = example.skep(Map.of("SKEP_VAR_canary", CANARY));
         lab = example.lab();
         lab.docker("rm", "-fv", UNMANAGED_CONTAINER);
-        commandLines = BackgroundPoller.every(Duration.ofMillis(50), secrets::scanCommandLines);
+        commandLines = BackgroundPoller.every(Duration.ofMillis(50), secrets.commandLineProbe());
         succeed("apply", "-auto-approve");
     }
 

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,17 +23,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lab")
 class LocalInstallApprovalTest {
 
+    private static Programs programs;
+
     @TempDir
     private Path root;
 
     private Shell shell;
 
-    @BeforeEach
-    void stubMachineWithoutDocker() throws IOException {
-        Programs programs = Programs.allExcept("docker.*|mmdebstrap|apt.*", root.resolve("bin"));
+    @BeforeAll
+    static void stubMachineWithoutDocker(@TempDir Path directory) throws IOException {
+        programs = Programs.allExcept("docker.*|mmdebstrap|apt.*", directory);
         programs.script("id", "echo 0");
         programs.script("apt-cache", "exit 1");
         programs.script("apt-get", "echo \"$*\" >> \"$CALLS\"; case $* in *install*) echo 'disk full'; exit 100; esac");
+    }
+
+    @AfterAll
+    static void removePrograms() throws IOException {
+        programs.remove();
+    }
+
+    @BeforeEach
+    void writeTopology() throws IOException {
         Files.writeString(root.resolve("main.hcl"), "host \"a\" {\n  count = 2\n  driver \"lab\" {}\n}\n");
         shell = new Shell(root, Map.of("PATH", programs.path(), "SKEP_JAVA_OPTS", "-Duser.name=root"))
                 .with("SKEP", Skep.LAUNCHER)

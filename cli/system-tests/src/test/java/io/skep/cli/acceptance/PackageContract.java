@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,6 +28,7 @@ abstract class PackageContract {
     static final Path PACKAGES = Path.of(System.getProperty("skep.home"), "target", "packages");
 
     private Path root;
+    private Programs path;
     private Shell base;
 
     /** Unpacks the package into the shell's directory, and returns the path of its {@code skep} command. */
@@ -41,13 +43,18 @@ abstract class PackageContract {
     void install(@TempDir Path temporary) throws IOException, InterruptedException {
         root = temporary;
         Path programs = Files.createDirectory(root.resolve("my programs"));
+        path = Programs.allExcept("java.*|mvn.*|skep", root.resolve("path"));
         Path launcher = unpack(new Shell(programs, Map.of()).with("PACKAGES", PACKAGES));
-        Programs path = Programs.allExcept("java.*|mvn.*|skep", root.resolve("path"));
         Files.createSymbolicLink(root.resolve("link"), root.relativize(launcher));
         Files.createSymbolicLink(path.directory().resolve("skep"), Path.of("../link"));
         base = new Shell(root, Map.of("PATH", path.path(), "JAVA_HOME", javaHome()))
                 .with("INSTALLATION", launcher.toRealPath().resolveSibling("..").normalize());
         base.succeed("chmod 755 . path 'my programs'");
+    }
+
+    @AfterAll
+    void removePrograms() throws IOException {
+        path.remove();
     }
 
     /** Returns a shell in a new, empty directory. Its INSTALLATION variable holds the installation directory. */

@@ -38,6 +38,15 @@ record Programs(Path directory) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
+    /** Removes the links, about each of which JUnit would warn when it cleans up a temporary directory. */
+    void remove() throws IOException {
+        try (Stream<Path> programs = Files.list(directory)) {
+            for (Path program : programs.toList()) {
+                Files.delete(program);
+            }
+        }
+    }
+
     String path() {
         return directory.toString();
     }

@@ -5,7 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Searches for secret values that must not appear anywhere. */
@@ -24,22 +29,29 @@ record SecretScanner(List<String> secrets) {
         return matches;
     }
 
-    /** Returns the command lines of running processes that contain a secret, including processes in containers. */
-    List<String> scanCommandLines() {
-        List<String> matches = new ArrayList<>();
-        try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
-            for (Path process : processes.toList()) {
-                if (Character.isDigit(process.getFileName().toString().charAt(0))) {
-                    String line = readCommandLine(process);
-                    if (containsSecret(line)) {
-                        matches.add(line);
-                    }
+    /**
+     * Returns a probe for the command lines that contain a secret, including those of processes in containers. Most
+     * processes are daemons, so one that has outlived 200 calls is read at every tenth only.
+     */
+    Callable<List<String>> commandLineProbe() {
+        Map<Path, Integer> sightings = new HashMap<>();
+        return () -> {
+            Set<Path> processes;
+            try (Stream<Path> entries = Files.list(Path.of("/proc"))) {
+                processes = entries.filter(entry ->
+                                Character.isDigit(entry.getFileName().toString().charAt(0)))
+                        .collect(Collectors.toSet());
+            }
+            sightings.keySet().retainAll(processes);
+            List<String> lines = new ArrayList<>();
+            for (Path process : processes) {
+                int count = sightings.merge(process, 1, Integer::sum);
+                if (count <= 200 || count % 10 == 0) {
+                    lines.add(readCommandLine(process));
                 }
             }
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
-        return matches;
+            return lines.stream().filter(this::containsSecret).toList();
+        };
     }
 
     /** Returns whether the text contains a secret. */
