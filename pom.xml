@@ -470,7 +470,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.0</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -479,7 +478,7 @@
             <arg>-Werror</arg>
             <!-- In a short run, linking an invokedynamic concatenation costs more than it saves. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- javac ends before the optimizing JIT compiler pays off. -->
+            <!-- javac runs in Maven's JVM, with .mvn/jvm.config. Arguments with -J apply if a toolchain makes it a process. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
@@ -511,8 +510,8 @@
           <forkCount>${tests.forks}</forkCount>
           <!-- In the last module, this starts the slow tests on real hosts first. -->
           <runOrder>alphabetical</runOrder>
-          <!-- Testcontainers uses native code to reach the engine's socket. -->
-          <argLine>-XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Testcontainers uses native code to reach the engine's socket. Without nodelay, mock servers delay their responses. -->
+          <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
             <skep.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</skep.installation>
@@ -695,7 +694,6 @@
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

@@ -19,9 +19,6 @@ if [ "$which" = all ]; then
     [ "$system" != linux ] || profiles=$profiles,deb
 fi
 
-# Both runs are over before the optimizing compiler would pay.
-export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
-
 echo "skep: packing" >&2
 cd "$home"
 rm -rf "$home/cli/packaging/target"

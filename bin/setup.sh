@@ -93,6 +93,10 @@ find_maven() {
     fi
     # Maven's own libraries call what JDK 25 warns about, and end their output with a reset of colours never set.
     MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djansi.noreset=true"
+    # A build ends before the optimizing JIT compiler pays off. javac runs in this JVM too, and would fill the default code cache.
+    MAVEN_OPTS="-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m $MAVEN_OPTS"
+    MAVEN_OPTS="-XX:+UseTransparentHugePages -XX:InitialRAMPercentage=5 $MAVEN_OPTS"
+    case "$MAVEN_OPTS ${JAVA_TOOL_OPTIONS:-}" in *-XX:+Use*GC*) ;; *) MAVEN_OPTS="-XX:+UseSerialGC $MAVEN_OPTS" ;; esac
     if [ -r "${trust_store:-}" ]; then MAVEN_OPTS="-Djavax.net.ssl.trustStore=$trust_store $MAVEN_OPTS"; fi
     export MAVEN_OPTS
 }

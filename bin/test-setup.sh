@@ -247,6 +247,12 @@ count_tests() {
         }'
 }
 
+# Prints the simple name of each test class with a failure in its Surefire report.
+failed_classes() {
+    find . -path '*/target/*surefire-reports/TEST-*.xml' -exec grep -lE '<testsuite .* (errors|failures)="[1-9]' {} + |
+        sed -E 's/\.xml$//; s/[$].*//; s/.*\.//' | sort -u
+}
+
 # run_tests COMMAND...: fails if the command fails or runs no test.
 run_tests() {
     local verdict=0

@@ -33,4 +33,14 @@ class SlowAreasTest {
 
         assertThat(used).containsOnly(declared.group(1).split(" "));
     }
+
+    @Test
+    void tests_that_run_alone_are_in_the_package_in_which_dev_looks_for_them() throws IOException {
+        for (Path source : JavaSources.all()) {
+            if (source.getFileName().toString().endsWith("Test.java")
+                    && Files.readString(source).contains("@Tag(\"alone\")")) {
+                assertThat(source.toString()).matches(".*/acceptance/\\w+Test\\.java");
+            }
+        }
+    }
 }
