@@ -510,8 +510,8 @@
           <forkCount>${tests.forks}</forkCount>
           <!-- In the last module, this starts the slow tests on real hosts first. -->
           <runOrder>alphabetical</runOrder>
-          <!-- Testcontainers uses native code to reach the engine's socket. Without nodelay, mock servers delay their responses. -->
-          <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Testcontainers uses native code to reach the engine's socket. -->
+          <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
             <skep.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</skep.installation>
