@@ -17,7 +17,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SettingCall.Answer;
 import io.skep.provision.ssh.auth.LoginRejectedException;
-import io.skep.swarm.document.ErrorText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -172,7 +171,7 @@ public record ChangeSetting(
                 }
                 lastError = "undoing it exited with " + status;
             } catch (RemoteException e) {
-                lastError = ErrorText.of(e);
+                lastError = String.valueOf(e.getMessage());
                 context.progress("waiting for the host to undo the change");
             }
         } while (backoff.awaitNext());
