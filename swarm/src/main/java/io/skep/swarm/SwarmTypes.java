@@ -18,8 +18,8 @@ import io.skep.swarm.build.NodeImagesType;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmSpec;
+import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.cluster.SwarmType;
-import io.skep.swarm.cluster.Teardown;
 import io.skep.swarm.data.DeclaredVolumeType;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
@@ -90,7 +90,7 @@ public final class SwarmTypes {
     /** Returns the resource types, given the names of the drivers that delete a host's machine with the host. */
     public static List<ResourceType> resources(
             Function<Address, List<Step>> engineChecks, BuilderSetup builderSetup, Predicate<String> deletesMachines) {
-        Teardown teardown = new Teardown(deletesMachines);
+        SwarmTeardown teardown = new SwarmTeardown(deletesMachines);
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes(), teardown),
                 new NodeType(engineChecks, teardown),

@@ -40,7 +40,7 @@ public record AbandonSwarm(Address address) implements ClusterStep {
     private static boolean requireOnlyOwn(ApplyContext context, EngineApi manager)
             throws RemoteException, InterruptedException {
         LeaveSwarm.requireOnlyManagedServices(context, manager);
-        if (Teardown.hasOtherNodes(context, manager)) {
+        if (SwarmTeardown.hasOtherNodes(context, manager)) {
             throw new RemoteException("Cannot end the swarm: a node has joined it since the plan was made", false)
                     .advising(NextStep.manual("Run the command again, which removes the nodes one at a time."));
         }

@@ -57,11 +57,11 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
     private static final String OTHER_NODES = "other_nodes";
 
     private final Map<String, Class<? extends Step>> operationSteps;
-    private final Teardown teardown;
+    private final SwarmTeardown teardown;
 
     /** Creates the type without the steps of operations such as recovery, which is sufficient for planning. */
     public SwarmType() {
-        this(Map.of(), Teardown.NEVER);
+        this(Map.of(), SwarmTeardown.NEVER);
     }
 
     /**
@@ -70,7 +70,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
      * @param operationSteps the step classes of operations on the whole swarm, such as recovery, by their names in
      *     saved plans
      */
-    public SwarmType(Map<String, Class<? extends Step>> operationSteps, Teardown teardown) {
+    public SwarmType(Map<String, Class<? extends Step>> operationSteps, SwarmTeardown teardown) {
         this.teardown = teardown;
         this.operationSteps = Map.copyOf(operationSteps);
     }
@@ -131,7 +131,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
                 isAbandoned(context, target, manager.host()) ? found.with(ABANDONED, Values.bool(true)) : found;
         try {
             boolean otherNodes = target.desired().isEmpty()
-                    && Teardown.hasOtherNodes(
+                    && SwarmTeardown.hasOtherNodes(
                             context, Managers.remember(context, manager).engine());
             return new Observed.Present(otherNodes ? values.with(OTHER_NODES, Values.bool(true)) : values, outputs);
         } catch (RemoteException e) {

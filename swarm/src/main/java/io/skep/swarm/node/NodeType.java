@@ -30,7 +30,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.build.NodeImagesType;
-import io.skep.swarm.cluster.Teardown;
+import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
@@ -120,7 +120,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
     };
 
     private final Function<Address, List<Step>> engineChecks;
-    private final Teardown teardown;
+    private final SwarmTeardown teardown;
 
     /**
      * Creates the type.
@@ -128,11 +128,11 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      * @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them
      */
     public NodeType(Function<Address, List<Step>> engineChecks) {
-        this(engineChecks, Teardown.NEVER);
+        this(engineChecks, SwarmTeardown.NEVER);
     }
 
     /** Creates the type, for plans that may abandon the swarm. */
-    public NodeType(Function<Address, List<Step>> engineChecks, Teardown teardown) {
+    public NodeType(Function<Address, List<Step>> engineChecks, SwarmTeardown teardown) {
         this.engineChecks = engineChecks;
         this.teardown = teardown;
     }

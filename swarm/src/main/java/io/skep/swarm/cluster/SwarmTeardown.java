@@ -25,10 +25,10 @@ import java.util.function.Predicate;
  *
  * @param deletesMachines the names of the drivers that delete a host's machine with the host
  */
-public record Teardown(Predicate<String> deletesMachines) {
+public record SwarmTeardown(Predicate<String> deletesMachines) {
 
     /** No driver is known to delete machines, so every node leaves. */
-    public static final Teardown NEVER = new Teardown(_ -> false);
+    public static final SwarmTeardown NEVER = new SwarmTeardown(_ -> false);
 
     private record Verdict(boolean abandons) {}
 
