@@ -40,6 +40,8 @@ delete_machines() {
     docker network ls -q --filter "name=$name" | xargs -r docker network rm
 }
 
+failing_status() { ! run status; }
+
 # await_answer TEXT: waits until the first manager has noticed a failure. Until then, it holds every request for up to 20 s.
 await_answer() {
     local deadline=$((SECONDS + 120)) answer=
@@ -76,7 +78,7 @@ quietly run apply -auto-approve
 healthy=$(seconds run status)
 for ((index = 1; index < managers; index++)); do quietly docker kill "$(machines "p$index\$")"; done
 await_answer "does not have a leader"
-leaderless=$(seconds run status)
+leaderless=$(seconds failing_status)
 grep -q "lost quorum" "$work/output" || fail "status did not report the lost quorum"
 row "status without a quorum" "$leaderless" "$healthy"
 quietly delete_machines

@@ -126,6 +126,27 @@ class KilledApplyTest {
         applyAgain(killApplyAtRandomTime());
     }
 
+    @Test
+    @Tag("slow")
+    @Tag("kills")
+    void an_apply_converges_after_a_destroy_was_killed_without_a_quorum() throws InterruptedException {
+        skep().succeed("apply", "-auto-approve");
+        RunningProcess destroy = skep().start("destroy", "-auto-approve", "-parallelism=1");
+        try {
+            while (!destroy.text().contains("Destroy host m1 (lab): done")) {
+                assertThat(destroy.process().waitFor(20, TimeUnit.MILLISECONDS))
+                        .as("the destroy ended before m1 was gone:%n%s", tail(destroy.text()))
+                        .isFalse();
+            }
+        } finally {
+            destroy.process().destroyForcibly().waitFor();
+        }
+        assertThat(example.lab().hosts()).contains("killed-w1").doesNotContain("killed-m0", "killed-m1");
+        assertThat(skep().succeed("plan")).contains("An interrupted destroy has ended the swarm");
+
+        applyAgain("destroy was killed; its last output was:\n" + tail(destroy.text()));
+    }
+
     /** Measures a complete apply, so that the kills can be spread over its whole duration. */
     private void timeAnUninterruptedApply() throws InterruptedException {
         long startNanos = System.nanoTime();

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,14 +198,25 @@ public final class PackageDelivery {
 
         private static final Duration RETENTION = Duration.ofDays(30);
 
+        /** The modification times of the files that this process has hashed. Every host checks its own copy as well. */
+        private static final Map<Path, FileTime> VERIFIED = new HashMap<>();
+
         /** Returns a package's file, or empty if it is missing or damaged. */
         Optional<Path> find(PackageFile file) throws IOException {
             Path path = directory.resolve(file.sha256());
-            if (!Files.isRegularFile(path) || !isIntact(path, file)) {
-                return Optional.empty();
+            synchronized (VERIFIED) {
+                if (!Files.isRegularFile(path)) {
+                    return Optional.empty();
+                }
+                if (!Files.getLastModifiedTime(path).equals(VERIFIED.get(path))) {
+                    if (!isIntact(path, file)) {
+                        return Optional.empty();
+                    }
+                    Files.setLastModifiedTime(path, FileTime.from(now));
+                    VERIFIED.put(path, Files.getLastModifiedTime(path));
+                }
+                return Optional.of(path);
             }
-            Files.setLastModifiedTime(path, FileTime.from(now));
-            return Optional.of(path);
         }
 
         /** Adds a package atomically. Fails if the content is not what the index describes. */
