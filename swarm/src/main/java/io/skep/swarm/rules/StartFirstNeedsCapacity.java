@@ -50,7 +50,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         long surplus = unfinished
                 .flatMap(service -> survey.map(read -> read.surplusTasks().get(service.id())))
                 .orElse(0L);
-        // A paused update starts anew. One that is running already has the task that it is waiting for.
+        // A paused update starts again. One that is running already has the task that it is waiting for.
         boolean startsUpdate = ServiceUpdate.replacesTasks(update)
                 || unfinished.filter(SwarmService::isUpdatePaused).isPresent();
         if (!startsUpdate && surplus == 0) {
