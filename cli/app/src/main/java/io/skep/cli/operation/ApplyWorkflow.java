@@ -75,7 +75,7 @@ public final class ApplyWorkflow {
             throws InterruptedException {
         // Without a prompt, the apply follows the plan at once, so one lock and one refresh serve both.
         return autoApprove
-                ? session.underLock("apply", () -> showAndApply(topology, loaded, destroy))
+                ? session.underLock(destroy ? "destroy" : "apply", () -> showAndApply(topology, loaded, destroy))
                 : showAndApply(topology, loaded, destroy);
     }
 
@@ -128,7 +128,7 @@ public final class ApplyWorkflow {
             throws InterruptedException {
         Instant start = session.skep().context().clock().now();
         session.reporter().applyStarted(plan);
-        ApplyResult result = execute(plan, resolver, localChanges);
+        ApplyResult result = execute(plan, resolver, operation, localChanges);
         String elapsed = DurationFormat.total(
                 Duration.between(start, session.skep().context().clock().now()));
         updateClientFiles(session, result.state());
@@ -157,14 +157,14 @@ public final class ApplyWorkflow {
                         .orElse(ExitCode.PARTIAL);
     }
 
-    private ApplyResult execute(Plan plan, ValueResolver resolver, LocalChanges localChanges)
+    private ApplyResult execute(Plan plan, ValueResolver resolver, String operation, LocalChanges localChanges)
             throws InterruptedException {
         StopSignal stop = new StopSignal();
         InterruptHandler interruptHandler =
                 new InterruptHandler(session.reporter().display(), stop, Thread.currentThread());
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             Preflight preflight = localChanges.asPreflightBefore(preflight(interruptHandler), session.reporter());
-            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight)
+            return new ApplyOperation(session.operationContext(resolver, interruptHandler), stop, preflight, operation)
                     .run(plan, session.refreshUnderLock());
         }
     }

@@ -10,6 +10,7 @@ import io.skep.drivers.host.OrphanStateStore;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Step;
@@ -116,7 +117,10 @@ public final class SwarmOperationRunner {
         ApplyResult result;
         try (Signals _ = Signals.install(interruptHandler::onSignal)) {
             result = new ApplyOperation(
-                            adaptContext.apply(session.operationContext(loaded.resolver(), interruptHandler)), stop)
+                            adaptContext.apply(session.operationContext(loaded.resolver(), interruptHandler)),
+                            stop,
+                            Preflight.NONE,
+                            session.skep().commandName())
                     .run(plan);
         }
         if (result.isComplete()) {

@@ -50,7 +50,7 @@ public final class RootCommand extends SkepCommand {
     }
 
     @Override
-    protected String commandName() {
+    public String commandName() {
         return spec == null
                 ? ""
                 : spec.commandLine().getParseResult().asCommandLineList().stream()

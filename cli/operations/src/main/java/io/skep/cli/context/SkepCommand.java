@@ -50,7 +50,7 @@ public abstract class SkepCommand {
             }
 
             @Override
-            protected String commandName() {
+            public String commandName() {
                 return name;
             }
         };
@@ -60,7 +60,7 @@ public abstract class SkepCommand {
     protected abstract Path chdir();
 
     /** Returns the subcommand that is running, without its arguments, such as {@code state rm}. */
-    protected abstract String commandName();
+    public abstract String commandName();
 
     /** Returns the absolute path of the directory that contains the topology and its local state. It may not exist. */
     public Path directory() {

@@ -103,6 +103,16 @@ class DrainTest {
     }
 
     @Test
+    void each_generation_is_named_after_the_command_that_wrote_it() {
+        skep.run("drain", "delta");
+        skep.run("activate", "delta");
+        skep.run("destroy", "-auto-approve");
+
+        assertThat(skep.run("state", "generations").out().lines().map(line -> line.split(" +", -1)[1]))
+                .containsExactly("initial", "apply", "drain", "activate", "destroy");
+    }
+
+    @Test
     void the_next_plan_reports_a_manual_drain_and_apply_reverts_it() throws IOException {
         skep.run("drain", "delta");
 

@@ -39,6 +39,7 @@ public final class ApplyOperation {
     private final OperationContext context;
     private final StopSignal stopSignal;
     private final Preflight preflight;
+    private final String name;
 
     /** Creates an operation that skips the preflight checks. */
     public ApplyOperation(OperationContext context, StopSignal stopSignal) {
@@ -46,9 +47,19 @@ public final class ApplyOperation {
     }
 
     public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight) {
+        this(context, stopSignal, preflight, "apply");
+    }
+
+    /**
+     * Creates an operation.
+     *
+     * @param name what the lock and the journal call it, such as "destroy". After a kill, it decides whether an apply is advised.
+     */
+    public ApplyOperation(OperationContext context, StopSignal stopSignal, Preflight preflight, String name) {
         this.context = context;
         this.stopSignal = stopSignal;
         this.preflight = preflight;
+        this.name = name;
     }
 
     /**
@@ -70,7 +81,7 @@ public final class ApplyOperation {
     public ApplyResult run(Plan plan, Optional<RefreshSnapshot> planned) throws InterruptedException {
         StalePlanCheck staleCheck = new StalePlanCheck(
                 plan, new SecretDigest(plan.lineage()), context.types(), new LocalPaths(context.directory()));
-        try (StateLock _ = context.store().lock("apply", context.lockTimeout())) {
+        try (StateLock _ = context.store().lock(name, context.lockTimeout())) {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
             RefreshSnapshot refresh = planned.isPresent() && canReuseRefresh(plan)
