@@ -1,6 +1,8 @@
 package io.skep.cli.acceptance;
 
+import io.skep.plans.testing.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -19,9 +21,17 @@ record InstanceHosts(Lab lab) {
 
     private static final String INSTANCE_LABEL = "io.skep.test.instance";
 
+    /** An engine gives a range to one network only, so tests that run side by side take turns here. */
     void createNetworks() throws InterruptedException {
-        lab.docker("network", "create", "--label", topologyLabel(), "--subnet", PRIVATE_CIDR, network("inside"));
-        lab.docker("network", "create", "--label", topologyLabel(), "--subnet", PUBLIC_CIDR, network("outside"));
+        createNetwork("inside", PRIVATE_CIDR);
+        createNetwork("outside", PUBLIC_CIDR);
+    }
+
+    private void createNetwork(String suffix, String range) throws InterruptedException {
+        Await.that("no other network has " + range)
+                .within(Duration.ofMinutes(20))
+                .untilAsserted(() -> lab.docker(
+                        "network", "create", "--label", topologyLabel(), "--subnet", range, network(suffix)));
     }
 
     /** Starts the host of an instance. */
