@@ -57,6 +57,11 @@ final class OpenTofu implements Tool {
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         builder.command().addAll(arguments);
+        // Beside -replace, a parallel plan loses some of replace_triggered_by's replacements
+        // (hashicorp/terraform#37831).
+        if (arguments.stream().anyMatch(argument -> argument.startsWith("-replace="))) {
+            builder.command().add("-parallelism=1");
+        }
         builder.environment().clear();
         builder.environment().putAll(environment);
         Process process = builder.start();
