@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.acceptance.LocalCommand.Result;
 import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
+import io.skep.plans.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -57,7 +59,11 @@ class InspectorTest {
     @Test
     @Order(1)
     void notices_harm_to_services_and_data() throws Exception {
-        on("alpha", "docker service scale web=0 && docker service scale web=2");
+        Instant start = Instant.now();
+        on("alpha", "docker service scale web=0");
+        // The command returns while the containers still answer.
+        Await.that("a request fails").until(() -> run.clients().failuresSince(start), failures -> !failures.isEmpty());
+        on("alpha", "docker service scale web=2");
         on("alpha", ": >/var/lib/docker/volumes/data/_data/log");
         on("alpha", "docker config rm " + SwarmSnapshot.FOREIGN);
         run.inspect(false);

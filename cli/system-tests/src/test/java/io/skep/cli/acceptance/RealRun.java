@@ -76,6 +76,10 @@ final class RealRun implements AutoCloseable {
         return List.copyOf(violations);
     }
 
+    BalancedClients clients() {
+        return clients;
+    }
+
     Inspector inspector() {
         return inspector;
     }
