@@ -6,6 +6,7 @@ import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.VolumeMonitor;
 import io.skep.plans.retry.RetryPolicy;
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ final class RealRun implements AutoCloseable {
 
     private static final int MAX_ATTEMPTS = 3;
     private static final String REPLACE = "-replace=volume.data";
+    private static final String WAIT_FOR_ELECTION = "Wait, because an election may be in progress";
     private static final String NO_CAPACITY = "A start-first update has no capacity for a new task";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
@@ -198,6 +200,8 @@ final class RealRun implements AutoCloseable {
             Result result = apply(Operation.apply(shape)).orElseThrow();
             if (result.exitCode() != 0 && result.text().contains(NO_CAPACITY)) {
                 result = applyOnceWithStopFirst();
+            } else if (result.exitCode() != 0 && result.text().contains(WAIT_FOR_ELECTION)) {
+                awaitLeader();
             }
             done = result.exitCode() == 0;
         }
@@ -205,6 +209,15 @@ final class RealRun implements AutoCloseable {
             violated("GoalReached", MAX_ATTEMPTS + " applies failed without a fault");
         }
         return inspect(done && !planned) && done;
+    }
+
+    /** Follows the advice to wait. A manager that returns from a partition deposes the leader, and elections can take 40 seconds. */
+    private void awaitLeader() throws InterruptedException {
+        Await.that("the managers have elected a leader").untilAsserted(() -> {
+            for (String manager : events.managers()) {
+                lab.lab().exec(manager, "docker", "node", "ls");
+            }
+        });
     }
 
     /** Follows the plan's advice for an update that the tasks of a failed one block. */
