@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -67,7 +68,7 @@ class StandInsTest {
             """;
 
     private static final String GUEST = """
-            skep { name = "stand-in-guests" }
+            skep { name = "NAME" }
             host "subject" {
               driver "qemu" {
                 image         = "IMAGE"
@@ -179,20 +180,34 @@ class StandInsTest {
     @Tag("slow")
     @Tag("guests")
     @Tag("alone")
-    @ParameterizedTest
-    @EnumSource(names = {"SELINUX", "APPARMOR"})
-    void in_an_emulated_guest(StandIn standIn) throws Exception {
+    @Test
+    void with_selinux() throws Exception {
+        inAnEmulatedGuest(StandIn.SELINUX);
+    }
+
+    @Tag("slow")
+    @Tag("guests")
+    @Tag("alone")
+    @Test
+    void with_apparmor() throws Exception {
+        inAnEmulatedGuest(StandIn.APPARMOR);
+    }
+
+    /** Each guest has a test of its own, because Maven cannot select one case of a parameterized test. */
+    private void inAnEmulatedGuest(StandIn standIn) throws Exception {
+        String name = "stand-in-" + standIn.keyword();
         Path image = QemuMachines.cloudImage(standIn.keyword());
         String text;
         try (ServerSocket first = new ServerSocket(0);
                 ServerSocket second = new ServerSocket(0)) {
             listedPort = "127.0.0.1:" + first.getLocalPort();
             otherPort = "127.0.0.1:" + second.getLocalPort();
-            text = GUEST.replace("LISTED", Integer.toString(first.getLocalPort()))
+            text = GUEST.replace("NAME", name)
+                    .replace("LISTED", Integer.toString(first.getLocalPort()))
                     .replace("OTHER", Integer.toString(second.getLocalPort()))
                     .replace("IMAGE", image.toString());
         }
-        QemuMachines guests = new QemuMachines("stand-in-guests", List.of("subject"));
+        QemuMachines guests = new QemuMachines(name, List.of("subject"));
         guests.remove();
         try {
             createMachines(text);
