@@ -62,9 +62,11 @@ systemctl -q mask systemd-firstboot.service apt-daily.timer apt-daily-upgrade.ti
   dpkg-db-backup.timer sshd-keygen.service
 
 kernel=$(ls /lib/modules)
+# An emulator translates a program again for each random address, and runs the ERMS string instructions one byte at a time.
+emulated='norandmaps clearcpuid=erms no5lvl init_on_alloc=0 mitigations=off'
 cat > /boot/start.cfg <<START
 set root=(hd0,msdos1)
-linux /boot/vmlinuz-$kernel root=LABEL=system ro console=ttyS0 mitigations=off $module
+linux /boot/vmlinuz-$kernel root=LABEL=system ro console=ttyS0 $emulated $module
 initrd /boot/initrd.img-$kernel
 boot
 START

@@ -48,7 +48,7 @@ chmod +x init
 find . | busybox cpio -o -H newc | gzip > /boot/tiny.img
 
 # Self-tests and watchdogs would cost minutes, or take slowness for a hang.
-options='rw console=ttyS0 quiet mitigations=off apparmor=0 audit=0 nokaslr init_on_alloc=0 cryptomgr.notests no_timer_check nowatchdog'
+options='rw console=ttyS0 quiet mitigations=off apparmor=0 audit=0 nokaslr norandmaps clearcpuid=erms init_on_alloc=0 cryptomgr.notests no_timer_check nowatchdog'
 options+=' rcupdate.rcu_cpu_stall_suppress=1 systemd.show_status=0 systemd.service_watchdogs=0'
 options+=' systemd.default_timeout_start_sec=1800 systemd.default_device_timeout_sec=1800'
 cat > /boot/start.cfg <<START

@@ -61,7 +61,7 @@ mke2fs -q -t ext4 -d /copy /disk 4G
 rm -rf /copy
 exec qemu-system-x86_64 -accel tcg,tb-size=1024 -cpu max -smp 1 -m 4g -display none -no-reboot -serial file:hypervisor.log \
   -kernel /boot/vmlinuz-* -initrd /boot/initrd.img-* \
-  -append 'root=/dev/vda rw init=/init console=ttyS0 quiet panic=-1 net.ifnames=0 mitigations=off no5lvl nox2apic iomem=relaxed module_blacklist=kvm,kvm_amd' \
+  -append 'root=/dev/vda rw init=/init console=ttyS0 quiet panic=-1 net.ifnames=0 mitigations=off norandmaps clearcpuid=erms init_on_alloc=0 no5lvl nox2apic iomem=relaxed module_blacklist=kvm,kvm_amd' \
   -drive file=/disk,format=raw,if=virtio,cache=unsafe -virtfs local,path=.,mount_tag=folder,security_model=none \
   -nic user,model=virtio-net-pci,restrict=on,net=172.31.0.0/24,hostfwd=tcp::22-172.31.0.15:22
 BOOT
