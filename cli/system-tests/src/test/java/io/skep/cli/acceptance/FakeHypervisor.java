@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +81,7 @@ record FakeHypervisor(Path directory, Lab lab) {
             createNetwork(Cidr.parse(address + "/24").orElseThrow().toString());
         }
         String port = extract(vmInfo, "\"ssh,tcp,127.0.0.1,(\\d+),,22\"");
-        String host = FakeCloudInit.of(extract(seed, "(#cloud-config\n(?s:.*?))(\\x00|\n--skep)"))
+        String host = FakeCloudInit.of(cloudConfig(seed))
                 .createContainer(
                         lab,
                         "--label",
@@ -91,6 +93,15 @@ record FakeHypervisor(Path directory, Lab lab) {
                         "--publish",
                         "127.0.0.1:" + port + ":22");
         lab.docker("start", host);
+    }
+
+    /** Joins the cloud-configs of the seed's user data. With a shared folder there are three, with different keys. */
+    private static String cloudConfig(String seed) {
+        return Pattern.compile("#cloud-config\n(?s:.*?)(?=\\x00|\n--skep)")
+                .matcher(seed)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
     }
 
     private static String extract(String text, String pattern) {

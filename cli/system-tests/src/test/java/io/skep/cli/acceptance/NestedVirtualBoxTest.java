@@ -144,7 +144,7 @@ class NestedVirtualBoxTest {
         }
     }
 
-    /** Runs skep, and shows its output as it comes, because an hour of silence would look like a hang. */
+    /** Runs skep, and shows its output as it comes, because a long silence would look like a hang. */
     private String skep(String... args) throws IOException, InterruptedException {
         System.out.println("$ skep " + String.join(" ", args));
         RunningProcess running = skep.start(args);

@@ -56,6 +56,11 @@ class VirtualBoxTest {
     @AfterEach
     void stopVirtualBoxAndRemoveHosts() throws InterruptedException {
         hostSync.close();
+        // skep sees only a machine that never answers, so its timeout cannot name this cause.
+        hostSync.failures().stream()
+                .map(Throwable::toString)
+                .distinct()
+                .forEach(failure -> System.out.println("The fake hypervisor failed: " + failure));
         new LocalCommand(HOME, "bin/virtualbox.sh", "stop", root.toString()).run();
         lab.removeAll();
     }
