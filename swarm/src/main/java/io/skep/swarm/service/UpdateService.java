@@ -10,6 +10,7 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
@@ -59,6 +60,9 @@ public record UpdateService(
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, service.image());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, service);
         boolean failedJob = JobRun.isFailedJob(manager, service);
+        boolean blocked = service.hasUnfinishedUpdate()
+                && SwarmTask.upToDate(manager, id).stream()
+                        .anyMatch(task -> task.isUnschedulable() && !task.isUnwanted());
         manager.updateSpec(
                 ApiPath.to("/services", id),
                 ApiPath.to("/services", id, "update"),
@@ -66,7 +70,7 @@ public record UpdateService(
                     scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
                     RemovedFields.removeFrom(spec, removed);
                     ServiceDocument.patch(spec, address, options.spec(), references, context.ownership());
-                    return forceIfPaused(new SwarmService(current), spec);
+                    return forceIfStuck(new SwarmService(current), spec, blocked);
                 },
                 current -> failedJob || new SwarmService(current).hasFailedUpdate(),
                 options.auth());
@@ -74,11 +78,15 @@ public record UpdateService(
     }
 
     /**
-     * Forces an update if the last one was paused and the spec is unchanged. The swarm retries the tasks of a paused
-     * update only when their template changes.
+     * Forces an update that would otherwise leave tasks behind. The swarm retries the tasks of a paused update only when
+     * their template changes. It also stops scheduling a waiting task once its service has a newer spec, even with the
+     * same template. In both cases an update is unfinished, so the plan has announced a restart.
+     *
+     * @param blocked whether the unfinished update waits for a task that has found no node
      */
-    private static ObjectNode forceIfPaused(SwarmService service, ObjectNode spec) {
-        return service.isUpdatePaused() && EngineJson.isEquivalent(spec, service.spec()) ? forceUpdate(spec) : spec;
+    private static ObjectNode forceIfStuck(SwarmService service, ObjectNode spec, boolean blocked) {
+        boolean stuck = EngineJson.isEquivalent(spec, service.spec()) ? service.isUpdatePaused() : blocked;
+        return stuck ? forceUpdate(spec) : spec;
     }
 
     /** Modifies a spec so that the swarm replaces all tasks, as {@code docker service update --force} does. */
