@@ -73,9 +73,34 @@ class FailedRolloutTest {
         assertThat(blocked.err()).contains("\"stop-first\"");
         assertThat(fleet.runSuccessfully("plan")).contains("has no capacity for a new task");
 
+        assertThat(fleet.run("apply", "-auto-approve").exit()).isEqualTo(11);
+        assertThat(forcedUpdates(fleet)).isZero();
+
         fleet.edit("start-first", "stop-first");
         fleet.runSuccessfully("apply", "-auto-approve");
+        // A real swarm would never schedule the task that was waiting.
+        assertThat(forcedUpdates(fleet)).isOne();
         assertThat(fleet.runSuccessfully("plan").contains("No changes")).isTrue();
+    }
+
+    @Test
+    void scaling_with_a_waiting_task_restarts_nothing_and_says_how_to_replace_it() throws IOException {
+        Fleet fleet = new Fleet(directory, "service \"web\" { image = \"web:1\"  replicas = 3  max_per_node = 1 }");
+        fleet.edit("replicas = 3", "replicas = 4");
+        assertThat(fleet.run("apply", "-auto-approve").exit()).isEqualTo(11);
+
+        fleet.edit("replicas = 4", "replicas = 5");
+        assertThat(fleet.run("apply", "-auto-approve").err())
+                .containsIgnoringWhitespaces("docker service update --force web");
+        assertThat(forcedUpdates(fleet)).isZero();
+    }
+
+    private static long forcedUpdates(Fleet fleet) {
+        return fleet.swarm()
+                .objects("services")
+                .getFirst()
+                .at("/Spec/TaskTemplate/ForceUpdate")
+                .asLong(0);
     }
 
     @Test

@@ -59,15 +59,24 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 }
                 case RolloutStatus.Failed failed -> {
                     ConvergenceException failure = RolloutFailure.of(context, dockerName(), failed);
-                    boolean blockedByOldTasks = failed.outcome().equals("no-node")
-                            && snapshot.outdated() > 0
-                            && desired.update().startsFirst();
-                    throw blockedByOldTasks ? failure.advising(STOP_FIRST) : failure;
+                    if (!failed.outcome().equals("no-node") || desired.mode().isJob()) {
+                        throw failure;
+                    }
+                    boolean blockedByOldTasks =
+                            snapshot.outdated() > 0 && desired.update().startsFirst();
+                    throw failure.advising(blockedByOldTasks ? STOP_FIRST : forceAdvice());
                 }
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
             snapshot = readSnapshot(context, desired);
         }
+    }
+
+    /** The API does not show which tasks Swarm has given up on, and replacing them restarts the running ones too. */
+    private NextStep forceAdvice() {
+        return NextStep.manual("Fix the cause shown above. Swarm stops scheduling a task that was waiting when its"
+                + " service changed, so if a node has room by now, replace all tasks with \"docker service update --force "
+                + dockerName() + "\".");
     }
 
     private RolloutSnapshot readSnapshot(ApplyContext context, ServiceSpec desired)
