@@ -128,6 +128,11 @@ public record SwarmTask(JsonNode json) {
         return Set.of("new", "pending").contains(state()) && !error().isEmpty();
     }
 
+    /** Returns whether the task has a node and should run, but the node has not begun to prepare it. */
+    public boolean awaitsItsNode() {
+        return shouldRun() && Set.of("assigned", "accepted").contains(state());
+    }
+
     public Optional<Instant> createdAt() {
         return time(json.path("CreatedAt"));
     }

@@ -37,6 +37,8 @@ final class RealRun implements AutoCloseable {
     private static final String REPLACE = "-replace=volume.data";
     private static final String WAIT_FOR_ELECTION = "Wait, because an election may be in progress";
     private static final String NO_CAPACITY = "A start-first update has no capacity for a new task";
+    private static final String STALLED = "An engine that could not record a task";
+    private static final Pattern FORCE = Pattern.compile("docker service update --force (\\w+)");
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
@@ -95,6 +97,9 @@ final class RealRun implements AutoCloseable {
                         .replaceAll(tag -> Integer.toString(1 + Integer.parseInt(tag.group()) % RandomLab.IMAGES)));
                 Optional<Result> result = apply(operation);
                 faults.repair();
+                if (result.isPresent() && result.get().text().contains(STALLED)) {
+                    forceAsAdvised(result.get());
+                }
                 return result.isEmpty() || converge(result.get().exitCode() == 0);
             }
             case "repair" -> faults.repair();
@@ -202,6 +207,8 @@ final class RealRun implements AutoCloseable {
                 result = applyOnceWithStopFirst();
             } else if (result.exitCode() != 0 && result.text().contains(WAIT_FOR_ELECTION)) {
                 awaitLeader();
+            } else if (result.exitCode() != 0) {
+                forceAsAdvised(result);
             }
             done = result.exitCode() == 0;
         }
@@ -218,6 +225,23 @@ final class RealRun implements AutoCloseable {
                 lab.lab().exec(manager, "docker", "node", "ls");
             }
         });
+    }
+
+    /** Follows the advice to replace the tasks of a service, if an apply gave it. That advice announces a restart. */
+    private void forceAsAdvised(Result result) throws InterruptedException {
+        for (String service : FORCE.matcher(result.text())
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList()) {
+            log("forcing an update of " + service + ", as advised");
+            awaitLeader();
+            episode.applies()
+                    .add(new Episode.Apply(
+                            Instant.now(), shape, JsonMapper.shared().readTree("""
+                    {"services": [{"address": "service.%s", "effects": ["restart"]}]}""".formatted(service))));
+            lab.lab().exec(events.managers().getFirst(), "docker", "service", "update", "--force", "-d", service);
+        }
     }
 
     /** Follows the plan's advice for an update that the tasks of a failed one block. */

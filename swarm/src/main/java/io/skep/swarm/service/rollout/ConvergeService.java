@@ -28,6 +28,11 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             "Fix the cause shown above. If the old tasks hold the place that the new ones need, add a node, or apply"
                     + " once with the update order \"stop-first\".");
 
+    private static final String UNSCHEDULED =
+            "Swarm stops scheduling a task that was waiting when its service changed, so if a node has room by now";
+    private static final String STALLED =
+            "An engine that could not record a task, as on a full disk, does not try again. Once the node works";
+
     @Override
     public String title() {
         return "Wait for service " + dockerName() + " to converge";
@@ -59,12 +64,16 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 }
                 case RolloutStatus.Failed failed -> {
                     ConvergenceException failure = RolloutFailure.of(context, dockerName(), failed);
+                    if (monitor.hasStalledTask()) {
+                        throw failure.advising(forceAdvice(desired, STALLED));
+                    }
+                    // Each update of a job creates new tasks, so none of them waits with an earlier spec.
                     if (!failed.outcome().equals("no-node") || desired.mode().isJob()) {
                         throw failure;
                     }
                     boolean blockedByOldTasks =
                             snapshot.outdated() > 0 && desired.update().startsFirst();
-                    throw failure.advising(blockedByOldTasks ? STOP_FIRST : forceAdvice());
+                    throw failure.advising(blockedByOldTasks ? STOP_FIRST : forceAdvice(desired, UNSCHEDULED));
                 }
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
@@ -73,10 +82,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     }
 
     /** The API does not show which tasks Swarm has given up on, and replacing them restarts the running ones too. */
-    private NextStep forceAdvice() {
-        return NextStep.manual("Fix the cause shown above. Swarm stops scheduling a task that was waiting when its"
-                + " service changed, so if a node has room by now, replace all tasks with \"docker service update --force "
-                + dockerName() + "\".");
+    private NextStep forceAdvice(ServiceSpec desired, String condition) {
+        return NextStep.manual("Fix the cause shown above. " + condition + ", "
+                + (desired.mode().isJob() ? "start the job over" : "replace all tasks")
+                + " with \"docker service update --force " + dockerName() + "\".");
     }
 
     private RolloutSnapshot readSnapshot(ApplyContext context, ServiceSpec desired)

@@ -52,6 +52,8 @@ final class RolloutMonitor {
     private final TreeMap<String, Set<String>> failedTasksByCause = new TreeMap<>();
     private final Map<String, String> failureMessages = new HashMap<>();
     private final TreeMap<String, Instant> unschedulableSince = new TreeMap<>();
+    private final Map<String, Instant> awaitingNodeSince = new HashMap<>();
+    private List<String> stalledTasks = List.of();
     private Set<String> stableTaskIds = Set.of();
     private Instant stableSince = Instant.MIN;
     private Instant lastProgress;
@@ -89,6 +91,13 @@ final class RolloutMonitor {
     RolloutStatus evaluate(RolloutSnapshot snapshot, Instant now) {
         snapshot.tasks().forEach(task -> recordTask(snapshot, task, now));
         allTasksRun = hasEnoughTasks(snapshot);
+        stalledTasks = snapshot.tasks().stream()
+                .filter(SwarmTask::awaitsItsNode)
+                .filter(task -> now.isAfter(
+                        awaitingNodeSince.computeIfAbsent(task.id(), _ -> now).plus(schedulingTimeout)))
+                .map(task -> describeTask(snapshot, task) + ": " + task.state())
+                .sorted()
+                .toList();
         unschedulableSince
                 .keySet()
                 .retainAll(snapshot.tasks().stream()
@@ -125,6 +134,11 @@ final class RolloutMonitor {
                 : Optional.of("service " + service + " converged, but " + Wording.count(count, "new task")
                         + " failed during the rollout (" + failureMessages.get(failedTasksByCause.firstKey())
                         + "). Run: skep logs " + service);
+    }
+
+    /** Returns whether a node has left a task of the last snapshot untouched for so long that it has lost track of it. */
+    boolean hasStalledTask() {
+        return !stalledTasks.isEmpty();
     }
 
     private RolloutStatus checkStability(RolloutSnapshot snapshot, Instant now) {
@@ -229,7 +243,7 @@ final class RolloutMonitor {
     }
 
     private RolloutStatus failure(RolloutSnapshot snapshot, String outcome, String cause) {
-        List<String> reasons = new ArrayList<>();
+        List<String> reasons = new ArrayList<>(stalledTasks);
         failedTasksByCause.forEach((key, tasks) -> {
             String times = tasks.size() > 1 ? " (" + tasks.size() + " times)" : "";
             reasons.add(failureMessages.getOrDefault(key, key) + times);

@@ -135,6 +135,31 @@ class RolloutMonitorTest {
     }
 
     @Test
+    void names_a_task_that_its_node_never_takes_up_before_the_tasks_that_failed() {
+        RolloutMonitor monitor = monitor(Set.of());
+        SwarmTask rejected = task("t1", 1, "rejected", "shutdown", "no space left");
+        monitor.evaluate(snapshot(1, rejected, task("t2", 1, "assigned", "")), START);
+        assertThat(monitor.hasStalledTask()).isFalse();
+        assertThat(monitor.evaluate(snapshot(1, rejected, task("t2", 1, "accepted", "")), START.plusSeconds(61)))
+                .isEqualTo(new RolloutStatus.Failed(
+                        "Service web did not converge because it made no progress for 1m: 0 of 1 tasks are running."
+                                + " web.1 on charlie: accepted; web.1 on charlie: rejected: no space left",
+                        "not-converged"));
+        assertThat(monitor.hasStalledTask()).isTrue();
+    }
+
+    @Test
+    void a_task_that_is_new_or_pulls_its_image_or_is_not_yet_wanted_has_not_stalled() {
+        RolloutMonitor monitor = monitor(Set.of());
+        SwarmTask delayed = task("t3", 3, "assigned", "ready", "");
+        monitor.evaluate(snapshot(3, task("t1", 1, "assigned", ""), delayed), START);
+        monitor.evaluate(
+                snapshot(3, task("t1", 1, "preparing", ""), task("t2", 2, "assigned", ""), delayed),
+                START.plusSeconds(61));
+        assertThat(monitor.hasStalledTask()).isFalse();
+    }
+
+    @Test
     void eventually_fails_when_tasks_never_stay_running() {
         RolloutMonitor monitor = monitor(Set.of());
         monitor.evaluate(snapshot(1, runningTask("t0", 1)), START);
