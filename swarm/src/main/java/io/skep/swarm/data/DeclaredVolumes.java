@@ -1,8 +1,6 @@
 package io.skep.swarm.data;
 
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -31,9 +29,6 @@ import java.util.stream.Stream;
 /** Derives what declared volumes mean for the rest of a topology: their services' constraints, and the programs that the hosts need. */
 public final class DeclaredVolumes {
 
-    private static final Address RSYNC = Address.of(Kinds.PACKAGE, "skep_rsync");
-    private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
-
     private final SortedMap<Address, Resource> resources;
     private final Diagnostics diagnostics;
     private final SortedMap<String, Resource> byName = new TreeMap<>();
@@ -57,17 +52,7 @@ public final class DeclaredVolumes {
                 : topology.with(new DeclaredVolumes(topology.resources(), diagnostics).complete(volumes));
     }
 
-    /** Returns whether this is the resource that installs rsync or restic on a host. */
-    static boolean isProgramOn(PlanContext context, Address setting, Address host) {
-        Entries spec = context.change(setting) instanceof Change.Delete delete
-                ? delete.before()
-                : context.spec(setting).orElse(Entries.NONE);
-        return Set.of(RSYNC, RESTIC).contains(setting.block())
-                && spec.get(Kinds.HOST).equals(Values.text(host.toString()));
-    }
-
     private SortedMap<Address, Resource> complete(List<Resource> volumes) {
-        List<String> backedUp = new ArrayList<>();
         for (Resource volume : volumes) {
             LocalVolumeSpec spec = LocalVolumeSpec.of(volume.spec());
             Resource other = byName.put(spec.name(), volume);
@@ -86,9 +71,7 @@ public final class DeclaredVolumes {
             }
             Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
             if (backup != null) {
-                backedUp.add(spec.hostAddress().toString());
                 warnIfOnHost(backup);
-                resources.put(backup.address(), dependingOn(backup, backup.spec(), List.of(RESTIC)));
             }
         }
         for (Resource service : List.copyOf(resources
@@ -97,17 +80,7 @@ public final class DeclaredVolumes {
             constrain(service);
         }
         volumes.forEach(this::checkBackupService);
-        // Any node may have to stand in for a volume's host, and a manager lists the snapshots when that host is lost.
-        String location = volumes.getFirst().location();
-        install(RSYNC, "rsync", List.of("role=manager", "role=worker"), location);
-        if (!backedUp.isEmpty()) {
-            install(
-                    RESTIC,
-                    "restic",
-                    Stream.concat(Stream.of("role=manager"), backedUp.stream().distinct())
-                            .toList(),
-                    location);
-        }
+        VolumePrograms.add(resources, volumes);
         return resources;
     }
 
@@ -143,15 +116,6 @@ public final class DeclaredVolumes {
                                             + ", but no service of that name mounts the volume. The command would be skipped.")
                             .suggesting(name, users)));
         }
-    }
-
-    private void install(Address address, String program, List<String> hosts, String location) {
-        Entries spec = Entries.NONE
-                .with("names", new Value.Unique(new TreeSet<>(Set.of(program))))
-                .with("hosts", Values.texts(hosts))
-                .with("batch", Values.number(10));
-        // A block of the same name replaces this one, for hosts that get the program from elsewhere.
-        resources.putIfAbsent(address, new Resource(address, spec, new TreeSet<>(), location));
     }
 
     private void constrain(Resource service) {

@@ -123,7 +123,7 @@ public final class VolumesAroundHosts implements OrderRule {
         return Stream.concat(
                         Stream.of(host.node(), host.engine(), host),
                         context.addresses(Kinds.PACKAGE).stream()
-                                .filter(setting -> DeclaredVolumes.isProgramOn(context, setting, host)))
+                                .filter(setting -> VolumePrograms.isProgramOn(context, setting, host)))
                 .toList();
     }
 

@@ -1,0 +1,77 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Derives the host settings that install rsync and restic for declared volumes. */
+final class VolumePrograms {
+
+    private static final Address RSYNC = Address.of(Kinds.PACKAGE, "skep_rsync");
+    private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
+
+    private VolumePrograms() {}
+
+    /** Adds the settings to the resources, and makes the volumes' backups depend on restic. */
+    static void add(SortedMap<Address, Resource> resources, List<Resource> volumes) {
+        List<Resource> backedUp = volumes.stream()
+                .filter(volume -> resources.containsKey(volume.address().as(Kinds.BACKUP)))
+                .toList();
+        // Any node may have to stand in for a volume's host, and a manager lists the snapshots when that host is lost.
+        String location = volumes.getFirst().location();
+        install(resources, RSYNC, "rsync", List.of("role=manager", "role=worker"), location);
+        if (backedUp.isEmpty()) {
+            return;
+        }
+        Stream<String> hosts = backedUp.stream()
+                .map(volume -> LocalVolumeSpec.of(volume.spec()).hostAddress().toString());
+        install(
+                resources,
+                RESTIC,
+                "restic",
+                Stream.concat(Stream.of("role=manager"), hosts.distinct()).toList(),
+                location);
+        for (Resource volume : backedUp) {
+            resources.computeIfPresent(volume.address().as(Kinds.BACKUP), (address, backup) -> {
+                SortedSet<Address> dependencies = new TreeSet<>(backup.dependencies());
+                dependencies.add(RESTIC);
+                return new Resource(address, backup.spec(), dependencies, backup.location());
+            });
+        }
+    }
+
+    /** Returns whether this is the resource that installs rsync or restic on a host. */
+    static boolean isProgramOn(PlanContext context, Address setting, Address host) {
+        Entries spec = context.change(setting) instanceof Change.Delete delete
+                ? delete.before()
+                : context.spec(setting).orElse(Entries.NONE);
+        return Set.of(RSYNC, RESTIC).contains(setting.block())
+                && spec.get(Kinds.HOST).equals(Values.text(host.toString()));
+    }
+
+    private static void install(
+            SortedMap<Address, Resource> resources,
+            Address address,
+            String program,
+            List<String> hosts,
+            String location) {
+        Entries spec = Entries.NONE
+                .with("names", new Value.Unique(new TreeSet<>(Set.of(program))))
+                .with("hosts", Values.texts(hosts))
+                .with("batch", Values.number(10));
+        // A block of the same name replaces this one, for hosts that get the program from elsewhere.
+        resources.putIfAbsent(address, new Resource(address, spec, new TreeSet<>(), location));
+    }
+}
