@@ -103,7 +103,7 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /** Returns the enclosing modules from the outermost inward, then this address, each without its module path. */
-    private List<Address> levels() {
+    public List<Address> levels() {
         Stream<Address> modules = MODULE.matcher(module)
                 .results()
                 .map(part -> of("module", part.group(1)).keyed(Optional.ofNullable(part.group(2))));

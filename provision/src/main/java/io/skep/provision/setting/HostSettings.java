@@ -168,13 +168,7 @@ public final class HostSettings {
                     lifecycle.location());
             resourcesOf(block).forEach(address -> lifecycles.put(address, expanded));
         });
-        return new Directives(
-                lifecycles,
-                declared.moves(),
-                declared.removals(),
-                declared.imports(),
-                declared.checks(),
-                declared.outputPreconditions());
+        return declared.withLifecycles(lifecycles);
     }
 
     private Stream<Address> resourcesOf(Address block) {

@@ -1,6 +1,7 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
@@ -14,6 +15,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -55,6 +57,15 @@ public final class SettingBlock implements BlockType {
                 .filter(key -> key.startsWith("\""))
                 .flatMap(_ -> address.unquotedKey())
                 .orElseGet(() -> address.withModule("").dashedName());
+    }
+
+    /** A resource's key is {@code HOST} or {@code KEY/HOST}. */
+    @Override
+    public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
+        String key = resource.unquotedKey().orElse("");
+        int slash = key.lastIndexOf('/');
+        return Optional.of(slash < 0 ? resource.block() : resource.instance(key.substring(0, slash)))
+                .filter(_ -> resource.is(kind()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.swarm.stack;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
@@ -30,6 +31,7 @@ import io.skep.swarm.compose.SensitiveMarks;
 import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.stack.convert.PortsConverter;
 import io.skep.swarm.stack.convert.ServiceKeys;
 import io.skep.swarm.stack.convert.StackConverter;
@@ -147,6 +149,30 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                 block.files()));
         return new IgnoredServiceFields(names(block), SCHEMA, block.diagnostics(), range)
                 .resolve(entries, resources, ofAllProfiles);
+    }
+
+    /** Only its label tells the stack of an object that is no longer declared. */
+    @Override
+    public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
+        return Values.textOf(Values.entriesOf(spec, "labels"), StackNames.NAMESPACE_LABEL)
+                .flatMap(namespace -> {
+                    if (!(block.name() instanceof Value.Nothing)) {
+                        return Optional.of(block.address())
+                                .filter(_ -> OpaqueValues.containsUnknown(block.name())
+                                        || block.name().equals(Values.text(namespace)));
+                    }
+                    Address stack = block.address().block().withModule(resource.module());
+                    String prefix = ObjectNames.dockerName(stack) + "-";
+                    return namespace.startsWith(prefix)
+                            ? Optional.of(stack.instance(namespace.substring(prefix.length())))
+                            : Optional.of(stack).filter(_ -> prefix.equals(namespace + "-"));
+                });
+    }
+
+    /** Secrets, configs and images are replaced whenever their content changes. */
+    @Override
+    public boolean isMain(Address resource) {
+        return resource.is(Kinds.SERVICE);
     }
 
     private static StackNames names(EvaluatedBlock block) {

@@ -49,7 +49,8 @@ public final class SandboxTopologyAdapter {
                         directives.removals(),
                         new TreeMap<>(),
                         directives.checks(),
-                        directives.outputPreconditions()));
+                        directives.outputPreconditions(),
+                        directives.blocks()));
     }
 
     private Resource prepareResource(Resource resource) {

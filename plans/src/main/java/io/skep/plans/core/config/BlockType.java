@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,6 +38,22 @@ public interface BlockType {
     /** Returns the kinds of all resources that a block of this type declares. They are moved and removed together. */
     default Set<String> kinds() {
         return Set.of(kind());
+    }
+
+    /**
+     * Returns the address that a resource's block instance has if it is of this type. The resource may be in the state only.
+     *
+     * @param block the block that asks; only a type whose resources do not carry the block's label needs it
+     */
+    default Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
+        return kinds().contains(resource.kind())
+                ? Optional.of(hasLabel() ? resource.as(kind()) : block.address())
+                : Optional.empty();
+    }
+
+    /** Returns whether one of a block's resources is what {@code prevent_destroy} is about, and not a part that serves it. */
+    default boolean isMain(Address resource) {
+        return resource.is(kind());
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param lifecycles the lifecycle of each resource that has one
  * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
+ * @param blocks the blocks that set {@code prevent_destroy} or generate resources. A resource belongs to the first that claims it.
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -23,7 +24,8 @@ public record Directives(
         List<Removal> removals,
         SortedMap<Address, Import> imports,
         List<Check> checks,
-        List<Check> outputPreconditions) {
+        List<Check> outputPreconditions,
+        List<DeclaredBlock> blocks) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -36,6 +38,18 @@ public record Directives(
         imports = Collections.unmodifiableSortedMap(new TreeMap<>(imports));
         checks = List.copyOf(checks);
         outputPreconditions = List.copyOf(outputPreconditions);
+        blocks = List.copyOf(blocks);
+    }
+
+    /** Creates directives that protect only the resources that have a lifecycle. */
+    public Directives(
+            SortedMap<Address, Lifecycle> lifecycles,
+            List<Move> moves,
+            List<Removal> removals,
+            SortedMap<Address, Import> imports,
+            List<Check> checks,
+            List<Check> outputPreconditions) {
+        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of());
     }
 
     /**
@@ -71,6 +85,17 @@ public record Directives(
     /** Returns a copy in which the given import is the only one. */
     public Directives withOnlyImport(Address address, Import onlyImport) {
         return new Directives(
-                lifecycles, moves, removals, new TreeMap<>(Map.of(address, onlyImport)), checks, outputPreconditions);
+                lifecycles,
+                moves,
+                removals,
+                new TreeMap<>(Map.of(address, onlyImport)),
+                checks,
+                outputPreconditions,
+                blocks);
+    }
+
+    /** Returns a copy with other lifecycles. */
+    public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
+        return new Directives(others, moves, removals, imports, checks, outputPreconditions, blocks);
     }
 }

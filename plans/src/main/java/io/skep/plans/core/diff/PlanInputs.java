@@ -49,6 +49,11 @@ public record PlanInputs(
         return stored(address).map(ResourceState::spec).orElse(Entries.NONE);
     }
 
+    /** Returns the desired spec, or else the stored one. */
+    public Entries latestSpec(Address address) {
+        return desired(address).map(Resource::spec).orElseGet(() -> storedSpec(address));
+    }
+
     /** Returns the stored spec for a plan to show, with whatever has become sensitive since it was stored masked. */
     public Entries maskedStoredSpec(Address address) {
         Entries stored = storedSpec(address);

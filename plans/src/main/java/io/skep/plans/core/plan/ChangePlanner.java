@@ -117,7 +117,6 @@ final class ChangePlanner {
                                 .change()
                         : proposed;
                 changes.put(address, change);
-                checkLifecycle(address, change);
             }
         });
     }
@@ -175,7 +174,7 @@ final class ChangePlanner {
     }
 
     private void checkLifecycle(Address address, Change change) {
-        new LifecycleGuard(inputs.types(), inputs.directives().lifecycle(address), deferredValues)
+        new LifecycleGuard(inputs.types(), inputs.directives().lifecycle(address))
                 .check(change)
                 .ifPresent(diagnostic -> diagnostics.put(address, diagnostic));
     }
@@ -470,7 +469,7 @@ final class ChangePlanner {
     }
 
     /** Returns the outputs of a resource that this plan leaves valid or already determines. */
-    private Entries stableOutputs(Address address) {
+    Entries stableOutputs(Address address) {
         Change change = changes.get(address);
         Entries kept = change instanceof Change.NoOp || change instanceof Change.Update
                 ? inputs.outputs(address)

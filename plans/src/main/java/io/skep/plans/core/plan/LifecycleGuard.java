@@ -2,45 +2,19 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
-/** Rejects the changes that a resource's {@code lifecycle} block forbids or makes impossible. Has no side effects. */
-record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues deferredValues) {
+/** Rejects the changes that a resource's {@code lifecycle} block makes impossible. Has no side effects. */
+record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle) {
 
     /** Returns an error if the change is not allowed. */
     Optional<Diagnostic> check(Change change) {
-        return switch (change) {
-            case Change.Delete delete -> checkPreventDestroy(delete.address());
-            case Change.Replace replace ->
-                checkPreventDestroy(replace.address()).or(() -> checkCreateBeforeDestroy(replace));
-            case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> Optional.empty();
-        };
-    }
-
-    private Optional<Diagnostic> checkPreventDestroy(Address address) {
-        Condition preventDestroy =
-                new Condition(deferredValues.resolveKnown(lifecycle.preventDestroy()), lifecycle.preventDestroy(), "");
-        return switch (preventDestroy.verdict()) {
-            case FAILS -> Optional.empty();
-            case HOLDS ->
-                Optional.of(Diagnostic.error(
-                                "Resource cannot be destroyed",
-                                "This plan would destroy " + address + ", but its lifecycle block ("
-                                        + lifecycle.location() + ") sets prevent_destroy.")
-                        .withHint("Leave the resource out of this plan with -exclude, or remove prevent_destroy."));
-            case UNKNOWN ->
-                Optional.of(Diagnostic.error(
-                        "Unknown prevent_destroy value",
-                        "This plan would destroy " + address + ", but the value of prevent_destroy ("
-                                + lifecycle.location() + ") is known only after apply."));
-        };
+        return change instanceof Change.Replace replace ? checkCreateBeforeDestroy(replace) : Optional.empty();
     }
 
     private Optional<Diagnostic> checkCreateBeforeDestroy(Change.Replace replace) {

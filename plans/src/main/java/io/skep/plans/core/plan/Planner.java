@@ -120,6 +120,9 @@ public final class Planner {
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
         SortedSet<Address> selected = TargetSelection.select(inputs, changePlanner.changes(), diagnostics);
         filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
+        new PreventDestroy(inputs, changePlanner.changes(), changePlanner::stableOutputs)
+                .check(selected)
+                .forEach(diagnostics::add);
         selected.stream()
                 .filter(decisions::containsKey)
                 .flatMap(address -> Objects.requireNonNull(decisions.get(address)).diagnostics().stream())

@@ -96,6 +96,11 @@ final class BlockInstances {
                 : block.labels().getFirst().text();
     }
 
+    /** Returns the block's address without a key. */
+    Address blockAddress() {
+        return Address.of(type.kind(), name()).withModule(location.path());
+    }
+
     /** Returns the instances. Reports errors and returns empty if any instance is invalid. */
     Optional<List<BlockInstance>> find() {
         return instances.find();
@@ -166,8 +171,7 @@ final class BlockInstances {
         if (type instanceof UnloadedType) {
             return Optional.empty();
         }
-        Optional<List<Repetition.Iteration>> iterations =
-                repetition.expand(block, Address.of(type.kind(), name()).withModule(location.path()), scope.get());
+        Optional<List<Repetition.Iteration>> iterations = repetition.expand(block, blockAddress(), scope.get());
         if (iterations.isEmpty()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.config.Directives.Import;
@@ -49,8 +50,8 @@ final class DirectivesReader {
         private final List<Check> checks = new ArrayList<>();
         private final List<Check> outputPreconditions = new ArrayList<>();
 
-        Directives toDirectives(SortedMap<Address, Lifecycle> lifecycles) {
-            return new Directives(lifecycles, moves, removals, imports, checks, outputPreconditions);
+        Directives toDirectives(SortedMap<Address, Lifecycle> lifecycles, List<DeclaredBlock> blocks) {
+            return new Directives(lifecycles, moves, removals, imports, checks, outputPreconditions, blocks);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -36,6 +37,7 @@ final class ModuleCalls {
     private final ModuleEvaluation parent;
     private final EvaluationState evaluation;
     private final Repetition repetition;
+    private final Address address;
     private final Lazy<List<ModuleInstance>> calls;
 
     /** One instance of the module. */
@@ -46,9 +48,9 @@ final class ModuleCalls {
         this.parent = parent;
         this.evaluation = evaluation;
         this.repetition = new Repetition(evaluation);
-        Address address = Address.of("module", block.labels().getFirst().text())
+        this.address = Address.of("module", block.labels().getFirst().text())
                 .withModule(parent.location().path());
-        this.calls = new Lazy<>(address.toString(), block.header(), evaluation, () -> instantiate(address));
+        this.calls = new Lazy<>(address.toString(), block.header(), evaluation, this::instantiate);
     }
 
     /** Returns the evaluation of each instance. Reports errors and returns an empty list if the call is invalid. */
@@ -56,6 +58,29 @@ final class ModuleCalls {
         return calls.find().orElse(List.of()).stream()
                 .map(ModuleInstance::module)
                 .toList();
+    }
+
+    /** Returns the blocks of each instance, and then those of a stand-in for the instances that there no longer are. */
+    List<DeclaredBlock> declaredBlocks(boolean withInstances) {
+        List<DeclaredBlock> declared = new ArrayList<>();
+        if (withInstances) {
+            modules().forEach(module -> declared.addAll(module.declaredBlocks(true)));
+        }
+        if (!withInstances || repetition.kind(block) != Repetition.RepetitionKind.SINGLE) {
+            Repetition.Iteration any = new Repetition.Iteration(
+                    address, parent.scope().withValues(DeclaredBlock.keyOf(address)), new TreeSet<>());
+            sourceDirectory()
+                    .ifPresent(directory -> parent.directories()
+                            .peek(directory, parent.types())
+                            .ifPresent(declarations -> {
+                                ModuleLocation location =
+                                        parent.location().child(address.toString(), directory, block, new TreeSet<>());
+                                declared.addAll(
+                                        parent.createStandIn(location, declarations, arguments(any, declarations))
+                                                .declaredBlocks(false));
+                            }));
+        }
+        return declared;
     }
 
     /** Returns the addresses of all resources in all instances. */
@@ -95,7 +120,7 @@ final class ModuleCalls {
         };
     }
 
-    private Optional<List<ModuleInstance>> instantiate(Address address) {
+    private Optional<List<ModuleInstance>> instantiate() {
         rejectNestedBlocks();
         Optional<String> directory = sourceDirectory();
         Optional<Declarations> declarations = directory.flatMap(parent.directories()::declarations);

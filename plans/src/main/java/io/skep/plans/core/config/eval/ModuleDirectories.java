@@ -1,9 +1,14 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.files.TopologyShapes;
 import io.skep.plans.core.config.source.ModuleSources;
+import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.text.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +60,18 @@ public final class ModuleDirectories {
             cache.put(directory, cached);
         }
         return cached;
+    }
+
+    /** Like {@link #declarations}, for a directory that may have no instance. Its errors and providers then count for nothing. */
+    Optional<Declarations> peek(String directory, List<BlockType> types) {
+        return Optional.ofNullable(cache.get(directory)).orElseGet(() -> {
+            Diagnostics ignored = new Diagnostics();
+            DocumentReader reader = new DocumentReader(TopologyShapes.of(types), ignored);
+            List<Document> documents = loader.apply(directory).stream()
+                    .flatMap(source -> reader.read(source).stream())
+                    .toList();
+            return Optional.of(new Declarations(types, documents, ignored));
+        });
     }
 
     /** Returns the source files of all directories read so far. */

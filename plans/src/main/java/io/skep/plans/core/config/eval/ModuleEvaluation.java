@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.blocks.AddressReader;
 import io.skep.plans.core.config.blocks.Declarations;
@@ -21,6 +22,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -99,10 +101,42 @@ final class ModuleEvaluation {
         return shared.directories();
     }
 
+    List<BlockType> types() {
+        return shared.types();
+    }
+
     /** Creates the evaluation of a child module. */
     ModuleEvaluation createChild(
             ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
         return new ModuleEvaluation(shared, childLocation, childDeclarations, variableValues, Optional.of(providers));
+    }
+
+    /** Creates a child that stands for any instance of a module. It needs no provider, and reports no errors. */
+    ModuleEvaluation createStandIn(
+            ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
+        SharedContext quiet = new SharedContext(
+                shared.directory(),
+                shared.workspace(),
+                shared.types(),
+                shared.directories(),
+                Optional.empty(),
+                evaluation.quiet());
+        return new ModuleEvaluation(quiet, childLocation, childDeclarations, variableValues, Optional.empty());
+    }
+
+    /** Returns the blocks of this module and its descendants, the most specific first. A stand-in has no instances. */
+    List<DeclaredBlock> declaredBlocks(boolean withInstances) {
+        List<DeclaredBlock> declared = new ArrayList<>();
+        blocks.values()
+                .forEach(blocksByName -> blocksByName
+                        .values()
+                        .forEach(block -> declared.addAll(DeclaredBlockReader.read(
+                                block,
+                                withInstances ? block.find().orElse(List.of()) : List.of(),
+                                scope,
+                                evaluation))));
+        modules.values().forEach(calls -> declared.addAll(calls.declaredBlocks(withInstances)));
+        return declared;
     }
 
     /** Evaluates every declaration, so that all errors are reported, and adds the resources to the assembly. */

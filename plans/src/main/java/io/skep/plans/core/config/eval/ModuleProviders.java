@@ -73,7 +73,7 @@ final class ModuleProviders {
                 .forEach((name, block) -> configure(name, declarations.requirement(name, block.header()), block));
         location.caller()
                 .flatMap(block -> block.body().attribute(ARGUMENT))
-                .filter(_ -> !module.variables().containsKey(ARGUMENT))
+                .filter(_ -> caller.isPresent() && !module.variables().containsKey(ARGUMENT))
                 .ifPresent(this::readPassed);
     }
 

@@ -53,14 +53,7 @@ final class ProviderDependencies {
                                     own.postconditions(),
                                     own.location()));
                 });
-        return topology.with(resources)
-                .with(new Directives(
-                        lifecycles,
-                        directives.moves(),
-                        directives.removals(),
-                        directives.imports(),
-                        directives.checks(),
-                        directives.outputPreconditions()));
+        return topology.with(resources).with(directives.withLifecycles(lifecycles));
     }
 
     /** Returns a resource's dependencies, and those of each one that is passed through. */

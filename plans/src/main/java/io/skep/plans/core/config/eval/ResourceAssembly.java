@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
@@ -67,8 +68,8 @@ final class ResourceAssembly {
     }
 
     /** Returns the collected directives, including the lifecycles of the resources. */
-    Directives directives() {
-        return collector.toDirectives(lifecycles);
+    Directives directives(List<DeclaredBlock> blocks) {
+        return collector.toDirectives(lifecycles, blocks);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.Topology;
@@ -80,10 +81,12 @@ public final class TopologyEvaluation {
                 .read(declarations.skepBlocks(), name, workspace);
         SortedMap<Address, Resource> resources = new TreeMap<>(assembly.resources());
         skepBlock.expiry(root.scope()).ifPresent(expiry -> resources.put(expiry.address(), expiry));
-        Directives directives = assembly.directives();
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
+        Directives directives = assembly.directives(root.declaredBlocks(true).stream()
+                .sorted(DeclaredBlock.BY_PRECEDENCE)
+                .toList());
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())

@@ -42,6 +42,11 @@ public final class EvaluationState {
         this.diagnostics = diagnostics;
     }
 
+    /** Returns a separate evaluation whose errors are not reported. */
+    public EvaluationState quiet() {
+        return new EvaluationState(evaluator, new Diagnostics());
+    }
+
     public SensitiveValues sensitiveValues() {
         return evaluator.sensitiveValues();
     }

@@ -1,0 +1,57 @@
+package io.skep.plans.core.config.eval;
+
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
+import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads what outlasts the instances of a block. A value that needs more of an instance than its key is unknown, and no error. */
+final class DeclaredBlockReader {
+    private DeclaredBlockReader() {}
+
+    /** Returns a block's instances and then the block as a whole, or nothing if no plan needs them. */
+    static List<DeclaredBlock> read(
+            BlockInstances block, List<BlockInstance> instances, Scope scope, EvaluationState evaluation) {
+        Optional<Block> lifecycle =
+                block.block().body().blocks(LifecycleReader.BLOCK_TYPE).stream().findFirst();
+        Optional<AttributeSyntax> flag = lifecycle.flatMap(found -> found.body().attribute("prevent_destroy"));
+        boolean generating = block.type() instanceof BlockType.Generating;
+        if (flag.isEmpty() && !generating) {
+            return List.of();
+        }
+        String location = lifecycle.map(found -> found.header().toString()).orElse("");
+        List<DeclaredBlock> declared = new ArrayList<>();
+        instances.forEach(instance -> declared.add(new DeclaredBlock(
+                instance.address(),
+                block.type(),
+                generating ? instance.decoded().values().get("name") : Value.NOTHING,
+                instance.lifecycle().preventDestroy(),
+                location)));
+        Scope anyInstance = scope.withValues(DeclaredBlock.keyOf(block.blockAddress()));
+        Function<AttributeSyntax, Value> evaluate = attribute -> evaluation
+                .evaluateQuietly(attribute.expression(), anyInstance)
+                .map(OpaqueValues::reveal)
+                .orElse(OpaqueValues.UNKNOWN);
+        Value name = block.block()
+                .body()
+                .attribute("name")
+                .filter(_ -> generating)
+                .map(evaluate)
+                .orElse(Value.NOTHING);
+        // With an unknown name, the block claims every resource that no other does. Only protection justifies that.
+        if (flag.isPresent() || !OpaqueValues.containsUnknown(name)) {
+            declared.add(new DeclaredBlock(
+                    block.blockAddress(), block.type(), name, flag.map(evaluate).orElse(Values.bool(false)), location));
+        }
+        return declared;
+    }
+}
