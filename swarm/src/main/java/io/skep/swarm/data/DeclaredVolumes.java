@@ -17,7 +17,6 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -119,41 +118,48 @@ public final class DeclaredVolumes {
     }
 
     private void constrain(Resource service) {
-        Entries spec = service.spec().get("mount") instanceof Value.Items mounts
-                ? service.spec().with("mount", OpaqueValues.mapElements(mounts, this::withKnownName))
-                : service.spec();
-        ServiceSpec fields = ServiceSpec.of(spec);
+        ServiceSpec fields = ServiceSpec.of(service.spec());
         List<Resource> volumes = LocalVolumeSpec.mountedBy(fields).stream()
                 .flatMap(name -> Stream.ofNullable(byName.get(name)))
                 .toList();
-        if (volumes.isEmpty()) {
+        List<Value> unknown = LocalVolumeSpec.unknownSources(fields);
+        if (volumes.isEmpty() && unknown.isEmpty()) {
             return;
         }
-        check(service, fields, volumes);
-        List<Value> constraints = new ArrayList<>(Values.itemsOf(spec, "constraints"));
-        volumes.stream()
-                .map(volume -> LocalVolumeSpec.constraint(
-                        LocalVolumeSpec.of(volume.spec()).name()))
-                .filter(constraint -> !fields.constraints().contains(constraint))
-                .forEach(constraint -> constraints.add(Values.text(constraint)));
+        Value constraints =
+                fields.rawConstraints() instanceof Value.Nothing ? new Value.Items(List.of()) : fields.rawConstraints();
+        if (!volumes.isEmpty()) {
+            check(service, fields, volumes);
+            List<Value> items = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
+            volumes.stream()
+                    .map(volume -> LocalVolumeSpec.constraint(
+                            LocalVolumeSpec.of(volume.spec()).name()))
+                    .filter(constraint -> !fields.constraints().contains(constraint))
+                    .forEach(constraint -> items.add(Values.text(constraint)));
+            constraints = new Value.Items(items);
+        }
         resources.put(
                 service.address(),
                 dependingOn(
                         service,
-                        spec.with("constraints", new Value.Items(constraints)),
+                        service.spec()
+                                .with("constraints", unknown.isEmpty() ? constraints : deferred(constraints, unknown)),
                         volumes.stream().map(Resource::address).toList()));
     }
 
-    /** A cluster volume's name is known only after apply, so a reference gives an unknown value for every volume. */
-    private Value withKnownName(Value mount) {
-        if (mount instanceof Entries fields && fields.get("source") instanceof Value.Later later) {
-            for (Map.Entry<String, Resource> volume : byName.entrySet()) {
-                if (later.source().expression().equals(volume.getValue().address() + ".name")) {
-                    return fields.with("source", Values.text(volume.getKey()));
-                }
-            }
-        }
-        return mount;
+    /** Returns constraints that become known with these sources, and then include the gate of each volume that they name. */
+    private Value deferred(Value constraints, List<Value> sources) {
+        SortedMap<String, String> gates = new TreeMap<>();
+        byName.keySet().forEach(name -> gates.put(name, LocalVolumeSpec.constraint(name)));
+        Entries captured = Entries.NONE
+                .with("own", constraints)
+                .with("sources", new Value.Items(sources))
+                .with("gates", Values.textEntries(gates));
+        return new Value.Later(
+                new Value.Source(
+                        "concat(own, [for name, gate in gates : gate if contains(sources, name) && !contains(own, gate)])",
+                        captured),
+                OpaqueValues.origins(List.of(captured)));
     }
 
     private void check(Resource service, ServiceSpec fields, List<Resource> volumes) {

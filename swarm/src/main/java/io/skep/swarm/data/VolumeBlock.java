@@ -55,6 +55,18 @@ public final class VolumeBlock implements BlockType {
         return cluster.outputs();
     }
 
+    /** A service is constrained to its volume during evaluation, however its mount's source is computed from the name. */
+    @Override
+    public Entries knownOutputs(Address address, Entries values) {
+        return values.entries().containsKey(Kinds.HOST) && nameOf(address, values) instanceof Value.Text(String name)
+                ? VolumeOutputs.named(name)
+                : Entries.NONE;
+    }
+
+    private static Value nameOf(Address address, Entries values) {
+        return values.entries().getOrDefault("name", Values.text(ObjectNames.dockerName(address)));
+    }
+
     @Override
     public Set<String> kinds() {
         return Set.of(Kinds.VOLUME, Kinds.BACKUP);
@@ -93,11 +105,7 @@ public final class VolumeBlock implements BlockType {
     private static List<Resource> localResources(EvaluatedBlock block) {
         Entries spec = Entries.NONE
                 .with(Kinds.HOST, block.body().get(Kinds.HOST))
-                .with(
-                        "name",
-                        block.body()
-                                .entries()
-                                .getOrDefault("name", Values.text(ObjectNames.dockerName(block.address()))))
+                .with("name", nameOf(block.address(), block.body()))
                 .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue());
         for (String field : List.of(Kinds.HOST, "name")) {
             if (!(spec.get(field) instanceof Value.Text)) {

@@ -207,12 +207,15 @@ public final class VolumeChecks implements PlanCheck {
         }
         group.legs().stream()
                 .filter(VolumeRoutes.Leg::moves)
-                .forEach(leg -> routes.obstacle(group, leg)
-                        .ifPresent(obstacle -> found.add(error(
-                                "Volume cannot be moved",
-                                context.describe(first) + " cannot go to "
-                                        + leg.to().label() + ": " + obstacle + ".",
-                                "Free the space, or remove that volume with `docker volume rm`."))));
+                .forEach(
+                        leg -> routes.obstacle(group, leg)
+                                .ifPresent(
+                                        obstacle -> found.add(
+                                                error(
+                                                        "Volume cannot be moved",
+                                                        context.describe(first) + " cannot go to "
+                                                                + leg.to().label() + ": " + obstacle + ".",
+                                                        "Free the space, or save what you need from that volume and remove it with `docker volume rm`."))));
         if (group.legs().stream().anyMatch(VolumeRoutes.Leg::moves)) {
             List<String> services = context.addresses(Kinds.SERVICE).stream()
                     .map(ObjectNames::dockerName)

@@ -3,10 +3,12 @@ package io.skep.swarm.data;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.NodeView;
@@ -32,6 +34,7 @@ final class VolumeServices {
             checkService(context, address, desired, found);
             ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
             desired.forEach((volume, spec) -> {
+                checkStrayTasks(context, address, volume, spec).ifPresent(found::add);
                 if (!LocalVolumeSpec.mountedBy(service).contains(spec.name())
                         || context.change(volume) instanceof Change.NoOp) {
                     return;
@@ -49,18 +52,30 @@ final class VolumeServices {
             PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
         ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
         List<String> mounted = LocalVolumeSpec.mountedBy(service);
+        if (!desired.isEmpty()
+                && context.change(address) instanceof Change.Update
+                && context.lifecycle(address).ignores("constraints")
+                && !LocalVolumeSpec.unknownSources(service).isEmpty()) {
+            found.add(Diagnostic.warning(
+                            "Service may not be kept with its volume",
+                            context.describe(address)
+                                    + " ignores changes to its constraints, and a mount's source is unknown"
+                                    + " until apply. If that names a declared volume, the tasks may start without its data.")
+                    .withHint("Do not name constraints in ignore_changes."));
+        }
         desired.forEach((volume, spec) -> {
             // A service that a partial plan leaves out gets its constraint later.
             boolean planned = !(context.change(address) instanceof Change.NoOp)
                     || context.lifecycle(address).ignores("constraints");
             if (planned
                     && mounted.contains(spec.name())
+                    && !(service.rawConstraints() instanceof Value.Later)
                     && !service.constraints().contains(LocalVolumeSpec.constraint(spec.name()))) {
                 found.add(VolumeChecks.error(
                         "Service cannot be kept with its volume",
                         context.describe(address) + " mounts " + volume
                                 + ", but skep cannot add the constraint that keeps it on the volume's host.",
-                        "Write the source as " + volume + ".name, and do not name constraints in ignore_changes."));
+                        "Do not name constraints in ignore_changes."));
             }
         });
     }
@@ -89,12 +104,50 @@ final class VolumeServices {
     /** The swarm also knows of tasks on hosts that could not be asked for their volumes. */
     private static Optional<Diagnostic> checkTasks(
             PlanContext context, Address address, Address volume, LocalVolumeSpec spec) {
-        Optional<SwarmSurvey> survey = context.survey(SwarmSurvey.class)
-                .filter(_ -> LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, address))
-                        .contains(spec.name()))
+        return otherHostWithTask(context, address, spec)
                 .filter(_ -> VolumeSurvey.of(context).of(spec.name()).values().stream()
-                        .noneMatch(answer -> answer.has("user") || answer.has("unmarked")));
-        List<String> nodeIds = survey.stream()
+                        .noneMatch(answer -> answer.has("user") || answer.has("unmarked")))
+                .map(host -> VolumeChecks.error(
+                        "Volume has data on another host",
+                        context.describe(volume) + " is declared on "
+                                + spec.hostAddress().label() + ", but " + address + " uses a volume named "
+                                + spec.name() + " on " + host.label() + ".",
+                        "To keep that data, set host = " + host + " and apply, and then change the host."));
+    }
+
+    /** A service that lacks its constraint writes to a volume of the same name wherever it runs. */
+    private static Optional<Diagnostic> checkStrayTasks(
+            PlanContext context, Address address, Address volume, LocalVolumeSpec spec) {
+        if (context.change(volume) instanceof Change.Replace
+                || VolumeRoutes.running(context, address)
+                        .constraints()
+                        .contains(LocalVolumeSpec.constraint(spec.name()))) {
+            return Optional.empty();
+        }
+        return LocalVolumeSpec.before(context, volume)
+                .filter(before -> before.status() != LocalVolumeSpec.Status.UNDECLARED)
+                .flatMap(before -> otherHostWithTask(context, address, before)
+                        .map(host -> Diagnostic.warning(
+                                        "Service's data is outside its declared volume",
+                                        context.describe(address) + " runs on " + host.label()
+                                                + " and writes to a volume named " + before.name() + " there, but "
+                                                + volume
+                                                + " is on "
+                                                + before.hostAddress().label()
+                                                + ". Once it has the volume's constraint, the service starts without that data,"
+                                                + " on a copy that may be empty.")
+                                .withHint("To keep the data on " + host.label() + " and erase the copy on "
+                                        + before.hostAddress().label() + ", set host = " + host
+                                        + " in the volume's block, and apply with -replace="
+                                        + Command.quote(volume.toString()) + ".")));
+    }
+
+    /** Returns a host other than the volume's on which the service has a task that mounts a volume of that name. */
+    private static Optional<Address> otherHostWithTask(PlanContext context, Address address, LocalVolumeSpec spec) {
+        if (!LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, address)).contains(spec.name())) {
+            return Optional.empty();
+        }
+        List<String> nodeIds = context.survey(SwarmSurvey.class).stream()
                 .flatMap(swarm -> swarm.services().stream()
                         .filter(service -> service.name().equals(ObjectNames.dockerName(address)))
                         .flatMap(service -> swarm.nodesOfTasks(service).orElse(List.of()).stream()))
@@ -105,12 +158,6 @@ final class VolumeServices {
                         .isPresent())
                 .map(node -> node.address().host())
                 .filter(host -> !host.equals(spec.hostAddress()))
-                .findFirst()
-                .map(host -> VolumeChecks.error(
-                        "Volume has data on another host",
-                        context.describe(volume) + " is declared on "
-                                + spec.hostAddress().label() + ", but " + address + " uses a volume named "
-                                + spec.name() + " on " + host.label() + ".",
-                        "To keep that data, set host = " + host + " and apply, and then change the host."));
+                .findFirst();
     }
 }

@@ -26,7 +26,21 @@ public final class VolumesAroundHosts implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = orderMoves(graph, context);
         context.addresses(Kinds.VOLUME).forEach(volume -> orderRemoval(graph, context, volume));
+        LocalVolumeSpec.desired(context).forEach((volume, spec) -> orderLateMounts(graph, context, volume, spec));
         return errors;
+    }
+
+    /** A service whose source comes from another resource has no dependency on the volume that it may name. */
+    private static void orderLateMounts(StepGraph graph, PlanContext context, Address volume, LocalVolumeSpec spec) {
+        List<Node> steps = graph.steps(volume);
+        for (Address address : steps.isEmpty() ? List.<Address>of() : context.desiredAddresses(Kinds.SERVICE)) {
+            ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
+            if (!context.dependencies(address).contains(volume)
+                    && (LocalVolumeSpec.mountedBy(service).contains(spec.name())
+                            || !LocalVolumeSpec.unknownSources(service).isEmpty())) {
+                graph.orderAllAfter(graph.steps(address), steps.getLast());
+            }
+        }
     }
 
     /**

@@ -178,14 +178,19 @@ final class ServiceForecast {
                         || (network.isDeposed() && context.change(network) instanceof Change.Delete));
     }
 
-    /** Returns whether skep has the newest copy of a volume in hand, although the service lacks its constraint so far. */
+    /** Returns whether the tasks use the copy of a volume that skep has in hand, although they lack its constraint so far. */
     private boolean isFollowed(String name) {
         PlanContext context = swarm.context();
         return after.constraints().contains(LocalVolumeSpec.constraint(name))
                 && context.addresses(Kinds.VOLUME).stream()
                         .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
-                        .anyMatch(volume ->
-                                volume.name().equals(name) && volume.status() == LocalVolumeSpec.Status.ACTIVE);
+                        .anyMatch(volume -> volume.name().equals(name)
+                                && volume.status() == LocalVolumeSpec.Status.ACTIVE
+                                && holders.stream()
+                                        .filter(this::hasTask)
+                                        .map(PlannedNode::address)
+                                        .toList()
+                                        .equals(List.of(volume.hostAddress().node())));
     }
 
     private boolean isPausedForVolume() {

@@ -6,6 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -103,6 +104,15 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
                 .filter(mount -> mount.type().equals("volume"))
                 .flatMap(mount -> mount.source().stream())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the sources of a service's volume mounts that are not known yet. Each may turn out to name a declared volume. */
+    public static List<Value> unknownSources(ServiceSpec service) {
+        return service.mounts().stream()
+                .filter(mount -> mount.type().equals("volume"))
+                .map(ServiceSpec.Mount::rawSource)
+                .filter(OpaqueValues::containsUnknown)
                 .toList();
     }
 }

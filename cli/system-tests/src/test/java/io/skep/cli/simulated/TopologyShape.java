@@ -277,15 +277,27 @@ public record TopologyShape(
         return settings.containsKey(key) ? template.replace("%s", setting(key)) : "";
     }
 
+    /** The setting {@code source} chooses how a declared volume's name is written. */
+    private String renderSource(String source) {
+        String form = switch (volumes().containsKey(source) ? setting("source") : "") {
+            case "reference" -> "volume.%s.name";
+            case "coalesce" -> "coalesce(null, volume.%s.name)";
+            case "template" -> "lower(\"${upper(volume.%s.name)}\")";
+            case "try" -> "try([volume.%s][0].name, \"other\")";
+            default -> "\"%s\"";
+        };
+        return form.formatted(source);
+    }
+
     private String renderService(String name, String size, Platform platform) {
         List<String> lines = new ArrayList<>(List.of(
                 "image = \"img:" + settings.getOrDefault("tag-" + name, "1") + "\"", "networks = [network.front]"));
         lines.add(render("constraints = [\"%s\"]", "where-" + name));
         for (String source : mounts(name)) {
-            lines.add("mount { type = \"%s\"  source = \"%s\"  target = \"/%s\" }"
+            lines.add("mount { type = \"%s\"  source = %s  target = \"/%s\" }"
                     .formatted(
                             source.startsWith("/") ? "bind" : "volume",
-                            source,
+                            renderSource(source),
                             source.equals(mounts(name).getFirst()) ? "data" : source + "2"));
         }
         lines.add(render("port { target = 80  published = %s  mode = \"host\" }", "port-" + name));

@@ -15,6 +15,7 @@ final class VolumeScenarios {
     private static final List<String> VOLUMES = List.of("data", "logs", "files");
     private static final List<String> SERVICES = List.of("db", "web");
     private static final List<String> MOUNTS = List.of("data", "data", "data,logs", "files", "logs,files");
+    private static final List<String> SOURCES = List.of("", "reference", "coalesce", "template", "try");
     private static final List<String> FAULTS = List.of(
             "lose=0.05",
             "cut=0.05",
@@ -31,7 +32,11 @@ final class VolumeScenarios {
     /** Whether db also has a constraint of its own, so that it stays down while a stand-in has its data. */
     private final boolean pinned;
 
+    /** How the mounts' sources are written. */
+    private final String source;
+
     private VolumeScenarios(long seed) {
+        this.source = SOURCES.get(Math.floorMod(seed, SOURCES.size()));
         this.random = new SplittableRandom(seed);
         this.pinned = random.nextInt(3) == 0;
     }
@@ -65,7 +70,7 @@ final class VolumeScenarios {
         TopologyShape shape = TopologyShape.parse((random.nextInt(3) == 0 ? "bravo=manager charlie=manager" : "")
                 + " alpha=manager delta=worker echo=worker +db=1 +web=1 :version=27.5"
                 + " :image-manager=debian-12 :image-worker=debian-12 :image-engine=debian-12");
-        shape = shape.with("backup", pick(List.of("", "", "1")));
+        shape = shape.with("backup", pick(List.of("", "", "1"))).with("source", source);
         String host = host(shape);
         if (random.nextInt(3) > 0) {
             shape = mounting(mounting(shape, "web", pick(MOUNTS), host(shape)), "db", pick(MOUNTS), host);

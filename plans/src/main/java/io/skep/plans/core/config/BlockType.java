@@ -87,6 +87,11 @@ public interface BlockType {
         return outputs();
     }
 
+    /** Returns the outputs that follow from a block's values alone, so that expressions need not wait for the resource. */
+    default Entries knownOutputs(Address address, Entries values) {
+        return Entries.NONE;
+    }
+
     /**
      * Returns the resources that an evaluated block, or one of its {@code for_each} instances, declares.
      * Implementations must be pure.

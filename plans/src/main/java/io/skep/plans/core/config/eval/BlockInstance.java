@@ -36,6 +36,7 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
         for (String output : type.outputs(decoded.values())) {
             value.put(output, unknownOutput(output));
         }
+        value.putAll(type.knownOutputs(address, decoded.values()).entries());
         if (!type.isFromProvider()) {
             value.putIfAbsent("name", new Text(type.defaultName(address)));
             value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));

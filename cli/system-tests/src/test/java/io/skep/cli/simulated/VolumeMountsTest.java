@@ -1,0 +1,169 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.data.SimulatedVolumes;
+import io.skep.swarm.fake.FakeSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the ways in which services mount declared volumes, on three simulated hosts. */
+class VolumeMountsTest {
+
+    private static final String HOSTS = """
+            skep { name = "shop" }
+            host "m" {
+              for_each = toset(["alpha", "bravo", "charlie"])
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            """;
+
+    private static final String VOLUME = "volume \"db\" { host = host.m[\"charlie\"] }\n";
+    private static final String MOUNT = "mount { source = volume.db.name  target = \"/data\" }";
+    private static final String HIDDEN = "-var=hidden=db";
+    private static final String DATA = SimulatedVolumes.dataFile("db");
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private SimulatedWorld fleet;
+
+    @BeforeEach
+    void createFleet() {
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "coalesce(null, volume.db.name)",
+                "try(volume.db.name, \"other\")",
+                "lower(\"${upper(volume.db.name)}\")",
+                "volume.db.volume_id",
+                "var.hidden",
+                "host.m[\"alpha\"].id == \"\" ? \"other\" : \"db\"",
+                "host.m[\"alpha\"].id == \"\" ? \"other\" : var.hidden"
+            })
+    void a_computed_source_keeps_the_tasks_with_the_volume(String source) throws IOException {
+        String topology = "variable \"hidden\" { sensitive = true }\n" + VOLUME
+                + service("db", "replicas = 3\n" + MOUNT.replace("volume.db.name", source));
+
+        run(0, topology, "plan", "-out=first.plan", HIDDEN);
+        run(0, topology, "apply", HIDDEN, "first.plan");
+
+        assertThat(hostsOfMounts()).containsExactly("charlie", "charlie", "charlie");
+        run(0, topology, "plan", "-detailed-exitcode", HIDDEN);
+        String moved = topology.replace("charlie", "bravo");
+        run(0, moved, "apply", "-auto-approve", HIDDEN);
+        assertThat(hostsOfMounts()).containsExactly("bravo", "bravo", "bravo");
+    }
+
+    @Test
+    void a_late_source_that_names_no_declared_volume_adds_no_constraint() throws IOException {
+        String topology = VOLUME
+                + service("db", "replicas = 3\n" + MOUNT.replace("volume.db.name", "\"of-${host.m[\"alpha\"].id}\""));
+
+        run(0, topology, "apply", "-auto-approve");
+
+        assertRunsOn(topology, "alpha", "bravo", "charlie");
+    }
+
+    @Test
+    void a_name_passes_through_instances_modules_dynamic_blocks_and_stacks() throws IOException {
+        Files.createDirectory(directory.resolve("relay"));
+        Files.writeString(directory.resolve("relay/main.hcl"), """
+                variable "names" { type = list(string) }
+                output "names" { value = [for name in var.names : trimspace(" ${name}")] }
+                """);
+        Files.writeString(directory.resolve("compose.yaml"), """
+                services:
+                  db: { image: "postgres:17", volumes: ["data:/data"] }
+                volumes:
+                  data: { name: "${DATA}", external: true }
+                """);
+        String topology = """
+                volume "keyed" { for_each = toset(["a"])  host = host.m["charlie"] }
+                volume "counted" { count = 1  host = host.m["charlie"] }
+                locals { names = [volume.keyed["a"].name, volume.counted[0].name] }
+                module "relay" { source = "./relay"  names = local.names }
+                stack "shop" { compose = "compose.yaml"  environment = { DATA = module.relay.names[1] } }
+                """ + service("db", """
+                dynamic "mount" {
+                  for_each = toset(module.relay.names)
+                  content { source = mount.value  target = "/${mount.value}" }
+                }""");
+
+        run(0, topology, "apply", "-auto-approve");
+
+        assertRunsOn(topology, "charlie", "charlie", "charlie");
+    }
+
+    @Test
+    void a_service_that_ran_without_its_constraint_is_told_how_to_keep_its_data() throws IOException {
+        String topology = VOLUME + service("db", MOUNT);
+        run(0, topology, "apply", "-auto-approve");
+        FakeSwarm swarm = fleet.swarms().iterator().next();
+        String id = swarm.objects("services").getFirst().path("ID").asString();
+        String constraints = "/Spec/TaskTemplate/Placement/Constraints";
+        swarm.byHand(
+                "services",
+                id,
+                service -> service.withArray(constraints).removeAll().add("node.hostname==alpha"));
+        swarm.reconcile();
+        swarm.byHand("services", id, service -> service.withArray(constraints).removeAll());
+        assertThat(hostsOfMounts()).containsExactly("alpha");
+        fleet.write("alpha", DATA, "rows");
+
+        assertThat(run(0, topology, "plan"))
+                .contains(
+                        "runs on alpha and writes to a volume named db there, but volume.db is on charlie",
+                        "set host = host.m[\"alpha\"] in the volume's block, and apply with -replace=volume.db",
+                        "Data that may be left behind on a node: service.db: db")
+                .doesNotContain("Nothing is lost");
+
+        String advised = topology.replace("charlie", "alpha");
+        run(0, advised, "apply", "-auto-approve", "-replace=volume.db");
+        assertRunsOn(advised, "alpha");
+        assertThat(fleet.file("alpha", DATA)).contains("rows");
+    }
+
+    private static String service(String name, String body) {
+        return "service \"" + name + "\" {\nimage = \"postgres:17\"\n" + body + "\n}\n";
+    }
+
+    private void assertRunsOn(String topology, String... hosts) throws IOException {
+        assertThat(hostsOfMounts()).containsExactlyInAnyOrder(hosts);
+        run(0, topology, "plan", "-detailed-exitcode");
+    }
+
+    private List<String> hostsOfMounts() {
+        return new VolumeMonitor(fleet)
+                .runningMounts().stream().map(Map.Entry::getValue).toList();
+    }
+
+    private String run(int exit, String topology, String... arguments) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), HOSTS + topology);
+        SimulatedSkep.RunResult result = new SimulatedSkep(directory, fleet, clock).run(arguments);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+}
