@@ -23,6 +23,7 @@ import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.data.DeclaredVolumeType;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
+import io.skep.swarm.data.VolumeWriters;
 import io.skep.swarm.data.VolumesAroundHosts;
 import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.legacy.LegacyType;
@@ -133,6 +134,7 @@ public final class SwarmTypes {
                 new StartFirstNeedsCapacity(),
                 new TeardownOrder(),
                 new VolumeChecks(),
+                new VolumeWriters(),
                 new VolumesAroundHosts(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),

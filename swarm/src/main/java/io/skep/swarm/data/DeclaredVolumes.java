@@ -7,12 +7,14 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
@@ -73,12 +75,8 @@ public final class DeclaredVolumes {
                 warnIfOnHost(backup);
             }
         }
-        for (Resource service : List.copyOf(resources
-                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
-                .values())) {
-            constrain(service);
-        }
-        volumes.forEach(this::checkBackupService);
+        services().forEach(this::constrain);
+        volumes.forEach(this::checkBackupUsers);
         VolumePrograms.add(resources, volumes);
         return resources;
     }
@@ -97,24 +95,61 @@ public final class DeclaredVolumes {
         }
     }
 
-    private void checkBackupService(Resource volume) {
+    private void checkBackupUsers(Resource volume) {
         Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
-        List<String> users = resources.values().stream()
-                .filter(service -> service.address().is(Kinds.SERVICE)
-                        && service.dependencies().contains(volume.address()))
-                .map(service -> ObjectNames.dockerName(service.address()))
-                .toList();
-        if (backup != null) {
-            BackupSpec.of(backup.spec())
-                    .service()
-                    .filter(name -> !users.contains(name))
-                    .ifPresent(name -> diagnostics.add(Diagnostic.warning(
-                                    "Backup names an unknown service",
-                                    backup.address() + " (" + backup.location() + ") runs its command in "
-                                            + ValuePrinter.quote(name)
-                                            + ", but no service of that name mounts the volume. The command would be skipped.")
-                            .suggesting(name, users)));
+        if (backup == null) {
+            return;
         }
+        String name = LocalVolumeSpec.of(volume.spec()).name();
+        String subject = backup.address() + " (" + backup.location() + ")";
+        List<String> users = new ArrayList<>();
+        SortedSet<String> undeclared = new TreeSet<>();
+        boolean allKnown = true;
+        for (Resource service : services()) {
+            ServiceSpec fields = ServiceSpec.of(service.spec());
+            if (LocalVolumeSpec.mountedBy(fields).contains(name)) {
+                users.add(ObjectNames.dockerName(service.address()));
+            }
+            undeclared.addAll(LocalVolumes.of(fields).names());
+            allKnown &= LocalVolumeSpec.unknownSources(fields).isEmpty();
+        }
+        BackupSpec spec = BackupSpec.of(backup.spec());
+        if (users.isEmpty() && allKnown) {
+            diagnostics.add(Diagnostic.warning(
+                            "No service mounts a volume that is backed up",
+                            volume.address() + " (" + volume.location() + ") is named " + name
+                                    + " in Docker, and no service of this topology mounts that name."
+                                    + " Its backups hold none of the services' data.")
+                    .withHint(undeclared.stream()
+                            .filter(other -> other.endsWith("_" + name) && !other.startsWith("/"))
+                            .findFirst()
+                            .map(other -> "A stack's volume has the stack's name as a prefix. Did you mean name = "
+                                    + ValuePrinter.quote(other)
+                                    + "? If this block is applied already, give it another label too.")
+                            .orElse("Write a mount with source = " + volume.address() + ".name.")));
+        }
+        if (spec.service().isEmpty() && !spec.command().isEmpty() && users.size() > 1) {
+            diagnostics.add(Diagnostic.warning(
+                            "Backup does not name its service",
+                            subject + " has a command, but several services mount the volume: " + Wording.list(users, 5)
+                                    + ". The command may run in a task of any of them.")
+                    .withHint("Set service in the backup block to the one that can run the command."));
+        }
+        if (allKnown) {
+            spec.service()
+                    .filter(service -> !users.contains(service))
+                    .ifPresent(service -> diagnostics.add(Diagnostic.warning(
+                                    "Backup names an unknown service",
+                                    subject + " runs its command in " + ValuePrinter.quote(service)
+                                            + ", but no service of that name mounts the volume. The command would be skipped.")
+                            .suggesting(service, users)));
+        }
+    }
+
+    private List<Resource> services() {
+        return List.copyOf(resources
+                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
+                .values());
     }
 
     private void constrain(Resource service) {

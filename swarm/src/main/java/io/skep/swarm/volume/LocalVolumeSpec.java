@@ -107,6 +107,13 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
                 .toList();
     }
 
+    /** Returns the names of the declared volumes that a service mounts. */
+    public static List<String> declaredIn(ServiceSpec service) {
+        return mountedBy(service).stream()
+                .filter(name -> service.constraints().contains(constraint(name)))
+                .toList();
+    }
+
     /** Returns the sources of a service's volume mounts that are not known yet. Each may turn out to name a declared volume. */
     public static List<Value> unknownSources(ServiceSpec service) {
         return service.mounts().stream()

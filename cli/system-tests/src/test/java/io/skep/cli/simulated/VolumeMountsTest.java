@@ -146,6 +146,65 @@ class VolumeMountsTest {
         assertThat(fleet.file("alpha", DATA)).contains("rows");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"update", "rollback"})
+    void starting_first_on_a_writable_volume_is_a_risk_to_its_data(String block) throws IOException {
+        String topology = VOLUME + service("db", block + " { order = \"start-first\" }\n" + MOUNT);
+        assertThat(run(0, topology, "apply", "-auto-approve")).contains("has the " + block + " order \"start-first\"");
+        String updated = topology.replace(":17", ":17.2");
+
+        assertThat(run(0, updated, "plan"))
+                .contains("Old and new task share a volume", "Services whose data may be corrupted: service.db")
+                .doesNotContain("Nothing is lost");
+        assertThat(run(0, updated.replace("target =", "read_only = true  target ="), "plan"))
+                .contains("Nothing is lost")
+                .doesNotContain("share a volume");
+    }
+
+    @Test
+    void only_the_plan_that_adds_a_second_writer_warns_of_it() throws IOException {
+        String topology = VOLUME + service("db", "replicas = 1\n" + MOUNT);
+        assertThat(run(0, topology, "apply", "-auto-approve")).doesNotContain("share a volume");
+
+        assertThat(run(0, topology.replace("= 1", "= 2"), "apply", "-auto-approve"))
+                .contains("Replicas share a volume");
+        assertThat(run(0, topology.replace("= 1", "= 3"), "plan")).doesNotContain("share a volume");
+    }
+
+    @Test
+    void a_backup_needs_a_service_that_mounts_its_volume_and_one_to_run_its_command() throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), """
+                services:
+                  db:
+                    image: "postgres:17"
+                    volumes: ["db:/data"]
+                    deploy: { update_config: { order: start-first } }
+                volumes:
+                  db:
+                """);
+        String topology = """
+                variable "hidden" { sensitive = true }
+                stack "shop" { compose = "compose.yaml" }
+                volume "db" {
+                  host = host.m["charlie"]
+                  backup { repository = "s3:backups"  password = var.hidden  command = ["dump"] }
+                }
+                """;
+        String password = "-var=hidden=correct horse";
+        assertThat(run(0, topology, "plan", password))
+                .contains("No service mounts a volume that is backed up", "name = \"shop_db\"");
+
+        String named = topology.replace("  backup", "  name = \"shop_db\"\n  backup");
+        assertThat(run(0, named, "plan", password))
+                .contains("Old and new task share a volume")
+                .doesNotContain("No service mounts", "does not name its service");
+
+        String shared = named + service("a-job", "mode = \"replicated-job\"\n" + MOUNT);
+        assertThat(run(0, shared, "plan", password)).contains("several services mount the volume: a-job");
+        assertThat(run(0, shared.replace("command =", "service = \"shop_db\"  command ="), "plan", password))
+                .doesNotContain("Backup does not", "Backup names");
+    }
+
     private static String service(String name, String body) {
         return "service \"" + name + "\" {\nimage = \"postgres:17\"\n" + body + "\n}\n";
     }

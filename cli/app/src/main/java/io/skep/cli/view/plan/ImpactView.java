@@ -10,6 +10,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.data.VolumeImpact;
+import io.skep.swarm.data.VolumeWriters;
 import io.skep.swarm.impact.ServiceImpact;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -84,6 +85,7 @@ public final class ImpactView {
                         new Topic("No node is drained, no service restarts, and no data is lost", false, List.of()));
             }
         }
+        List<Address> overlapping = overlapping(plan, impact);
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
                 new Topic("Engines restarted without a drain", true, addresses(impact.undrainedRestarts(), "")),
@@ -94,6 +96,10 @@ public final class ImpactView {
                         volumes(impact.volumes(), true)),
                 new Topic("Services that may restart or stop", false, services(impact.services())),
                 new Topic("Services with tasks that no node can run", true, addresses(impact.unplaceable(), "")),
+                new Topic(
+                        "Services whose data may be corrupted",
+                        true,
+                        addresses(overlapping, "start-first: two tasks write to a volume at once")),
                 new Topic("Data that may be left behind on a node", true, leftBehind(impact.leavingData())),
                 new Topic(
                         "Provider resources changed in place",
@@ -108,11 +114,21 @@ public final class ImpactView {
         if (!impact.losses().isEmpty()) {
             topics.add(new Topic("Lost for good", true, losses(impact.losses())));
         } else if (impact.leavingData().isEmpty()
+                && overlapping.isEmpty()
                 && impact.providerUpdates().isEmpty()
                 && volumes(impact.volumes(), true).isEmpty()) {
             topics.add(new Topic("Nothing is lost for good", false, List.of()));
         }
         return topics;
+    }
+
+    private static List<Address> overlapping(Plan plan, PlanImpact impact) {
+        return impact.services().stream()
+                .filter(service -> service.effects().contains(ServiceImpact.Effect.RESTART))
+                .map(ServiceImpact::service)
+                .filter(service -> Stream.ofNullable(plan.desired().get(service))
+                        .anyMatch(desired -> VolumeWriters.overlap(desired.spec())))
+                .toList();
     }
 
     private static List<Item> drains(List<List<Drain>> batches, boolean full) {

@@ -1,0 +1,82 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Warns if two tasks of a service can write to one declared volume at once, which corrupts a database. */
+public final class VolumeWriters implements PlanCheck {
+
+    /** Returns whether an update or a rollback starts a task while the one that it replaces can write to a declared volume. */
+    public static boolean overlap(Entries service) {
+        return !written(ServiceSpec.of(service)).isEmpty()
+                && !startingFirst(service).isEmpty();
+    }
+
+    private static List<String> written(ServiceSpec service) {
+        List<String> declared = LocalVolumeSpec.declaredIn(service);
+        return service.mounts().stream()
+                .filter(mount -> !mount.readOnly() && !service.mode().isJob())
+                .flatMap(mount -> mount.source().stream())
+                .filter(declared::contains)
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> startingFirst(Entries service) {
+        return Stream.of("update", "rollback")
+                .filter(block -> Values.textOf(Values.entriesOf(service, block), "order")
+                        .filter("start-first"::equals)
+                        .isPresent())
+                .toList();
+    }
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        List<Diagnostic> warnings = new ArrayList<>();
+        if (context.addresses(Kinds.VOLUME).isEmpty()) {
+            return warnings;
+        }
+        for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
+            Entries spec = context.spec(address).orElse(Entries.NONE);
+            ServiceSpec service = ServiceSpec.of(spec);
+            String risk = " write to the volume " + String.join(" and ", written(service))
+                    + " at once. That corrupts a database, or any program that expects to be the only writer.";
+            if (overlap(spec)) {
+                String blocks = String.join(" and ", startingFirst(spec));
+                warnings.add(Diagnostic.warning(
+                                "Old and new task share a volume",
+                                context.describe(address) + " has the " + blocks
+                                        + " order \"start-first\", so the old and the new task" + risk)
+                        .withHint("Set the " + blocks + " order to \"stop-first\", or make the mount read-only."));
+            }
+            // Some services are made to share their files, so only the plan that brings this about says so.
+            if (hasSeveralWriters(service)
+                    && !(context.change(address) instanceof Change.NoOp)
+                    && !hasSeveralWriters(VolumeRoutes.running(context, address))) {
+                warnings.add(Diagnostic.warning(
+                                "Replicas share a volume",
+                                "The " + service.replicas() + " replicas of " + context.describe(address)
+                                        + " run on one host, and" + risk)
+                        .withHint("Unless the service is made to share its files, set replicas = 1."));
+            }
+        }
+        return warnings;
+    }
+
+    private static boolean hasSeveralWriters(ServiceSpec service) {
+        return service.knownReplicas().orElse(1L) > 1
+                && service.maxPerNode() != 1
+                && !written(service).isEmpty();
+    }
+}
