@@ -18,8 +18,9 @@ import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SettingCall.Answer;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Applies or removes one setting on one host. The host reverts the change if it fails, and also if it concerns access to the host
@@ -71,10 +72,14 @@ public record ChangeSetting(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries resolved = context.resolve(spec);
-        Collection<String> problems =
-                remove ? List.of() : SettingProblems.of(kind(), resolved).values();
+        SortedMap<String, String> problems = remove ? new TreeMap<>() : SettingProblems.of(kind(), resolved);
+        // The keys that others have added need not be in a form that skep accepts.
+        if (SettingSpec.of(resolved).kept().contains("keys")) {
+            problems.remove("keys");
+        }
         if (!problems.isEmpty()) {
-            throw new UserError(String.join(" ", problems), NextStep.manual("Correct " + address.block() + "."));
+            throw new UserError(
+                    String.join(" ", problems.values()), NextStep.manual("Correct " + address.block() + "."));
         }
         SettingCall call = SettingCall.of(
                         address,

@@ -157,7 +157,7 @@ public final class HostSettings {
             Lifecycle expanded = new Lifecycle(
                     lifecycle.preventDestroy(),
                     lifecycle.ignoresAll(),
-                    lifecycle.ignoredPaths(),
+                    SettingKind.of(block).isPresent() ? ignoredPaths(lifecycle) : lifecycle.ignoredPaths(),
                     lifecycle.createBeforeDestroy(),
                     lifecycle.triggers().stream()
                             .flatMap(trigger -> resourcesOf(trigger.address())
@@ -169,6 +169,16 @@ public final class HostSettings {
             resourcesOf(block).forEach(address -> lifecycles.put(address, expanded));
         });
         return declared.withLifecycles(lifecycles);
+    }
+
+    /** A file has one content, whichever field gives it and whichever path the plan compares. */
+    private static List<List<String>> ignoredPaths(Lifecycle lifecycle) {
+        Stream<String> implied = lifecycle.ignores(SettingKind.CONTENT) || lifecycle.ignores(SettingKind.CONTENT_BASE64)
+                ? Stream.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, ObservedSetting.CONTENT_AT_NEW_PATH)
+                : Stream.empty();
+        return Stream.concat(lifecycle.ignoredPaths().stream(), implied.map(field -> List.of("." + field)))
+                .distinct()
+                .toList();
     }
 
     private Stream<Address> resourcesOf(Address block) {

@@ -28,6 +28,8 @@ final class ObservedSetting {
     /** The observed value that holds further differences for the plan, each as a list of before and after. */
     static final String CHANGES = "changes";
 
+    static final String CONTENT_AT_NEW_PATH = "content_at_new_path";
+
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
 
     private final SettingKind kind;
@@ -172,7 +174,7 @@ final class ObservedSetting {
                 Value after = OpaqueValues.containsUnknown(next.spec().get(field))
                         ? Values.text("(known after apply)")
                         : next.spec().get(field);
-                change("content_at_new_path", hide(content(next, field)), after);
+                change(CONTENT_AT_NEW_PATH, hide(content(next, field)), after);
             }
         }
     }

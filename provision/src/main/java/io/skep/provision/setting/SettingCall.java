@@ -67,6 +67,7 @@ record SettingCall(SettingKind kind, SortedMap<String, String> variables) {
         SettingCall call = new SettingCall(kind, new TreeMap<>());
         call.put("kind", kind.keyword())
                 .put("action", action)
+                .put("kept", spec.kept())
                 .put("id", SettingSpec.digest(spec.subject(kind).orElse(address.toString())))
                 .put(
                         "restart",

@@ -35,6 +35,9 @@ public enum SettingKind {
     /** False if the host deviates in a way that no other field shows, such as a mount that is not mounted. */
     static final String IN_EFFECT = "in_effect";
 
+    /** In a step's spec, the fields that {@code ignore_changes} leaves as they are on the host. */
+    static final String KEPT = "kept";
+
     private final String script;
 
     SettingKind(String script) {

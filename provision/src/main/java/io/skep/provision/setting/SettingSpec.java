@@ -51,6 +51,7 @@ record SettingSpec(
         List<String> check,
         List<String> run,
         SortedMap<String, String> environment,
+        List<String> kept,
         @Default("5m") Duration timeout) {
 
     /** The fields that say how to make a change. Changing one of them changes no host. */

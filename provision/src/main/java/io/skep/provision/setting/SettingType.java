@@ -1,9 +1,11 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
@@ -14,6 +16,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
@@ -29,6 +32,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The resource type of one kind of setting on one host. */
 public final class SettingType extends OnHostType implements Diffing {
@@ -135,6 +140,11 @@ public final class SettingType extends OnHostType implements Diffing {
     }
 
     @Override
+    public List<String> keptBySteps() {
+        return List.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64);
+    }
+
+    @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         List<Difference> all = new ArrayList<>(differences);
         if (observed.get(ObservedSetting.CHANGES) instanceof Entries changes) {
@@ -224,8 +234,9 @@ public final class SettingType extends OnHostType implements Diffing {
         List<String> markers = reboots
                 ? List.of(RestartForSettings.REBOOT)
                 : spec.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();
+        Entries values = step.remove() ? step.spec() : withKept(address, step.spec(), context);
         Step change = new ChangeSetting(
-                address, step.spec(), step.remove(), List.copyOf(dropped), markers, isInUse(context, host));
+                address, values, step.remove(), List.copyOf(dropped), markers, isInUse(context, host));
         if (step.remove() && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
             // The steps of a new engine know only the blocks that remain.
             return List.of(change, new RestartForSettings(address, host, Entries.NONE, true));
@@ -233,6 +244,24 @@ public final class SettingType extends OnHostType implements Diffing {
         return reboots && !hasEngine
                 ? List.of(change, new RestartForSettings(address, host, Entries.NONE, false))
                 : List.of(change);
+    }
+
+    /**
+     * Adds the ignored fields, with a parameter as {@code values.KEY}. A create sets all but the content of a file that it finds,
+     * such as one on the data disk of a replaced host.
+     */
+    private Entries withKept(Address address, Entries spec, PlanContext context) {
+        Lifecycle lifecycle = context.lifecycle(address);
+        Stream<String> ignored = lifecycle.ignoresAll()
+                ? Stream.concat(
+                        Stream.of(SettingKind.IN_EFFECT, "repository"),
+                        schema.attributes().stream().map(Attribute::name))
+                : lifecycle.ignoredPaths().stream()
+                        .map(path -> path.stream().map(IgnoreChanges::keyOf).collect(Collectors.joining(".")));
+        List<String> kept = ignored.filter(
+                        field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
+                .toList();
+        return kept.isEmpty() ? spec : spec.with(SettingKind.KEPT, Values.texts(kept));
     }
 
     /** Returns false for a host that this plan sets up, where a mistake interrupts nothing. */

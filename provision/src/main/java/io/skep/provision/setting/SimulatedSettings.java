@@ -52,7 +52,10 @@ record SimulatedSettings(SortedMap<String, String> files) {
         call.get("dropped").lines().forEach(item -> files.remove(record(call, item)));
         if (call.get("action").equals(SettingCall.REMOVE)) {
             if (files.remove(record) != null) {
-                files.compute(location(call), (_, _) -> files.get(record + ".earlier"));
+                String written = files.remove(record + ".shared");
+                if (written == null || written.equals("=" + files.get(location(call)))) {
+                    files.compute(location(call), (_, _) -> files.get(record + ".earlier"));
+                }
                 files.remove(record + ".earlier");
             }
         } else if (call.kind() == SettingKind.PACKAGE || call.kind() == SettingKind.SYSCTL) {
@@ -66,9 +69,15 @@ record SimulatedSettings(SortedMap<String, String> files) {
                     REPORTED.stream()
                             .flatMap(field -> call.get(field).lines().map(value -> "=" + field + " " + value + "\n"))
                             .collect(Collectors.joining()));
-            files.put(
-                    location(call),
-                    new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1));
+            String content = new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1);
+            if (call.get(SettingKind.KEPT).lines().noneMatch(SettingKind.CONTENT::equals)) {
+                files.put(location(call), content);
+                files.remove(record + ".shared");
+            } else if (files.putIfAbsent(location(call), content) == null) {
+                files.put(record + ".shared", "=" + content);
+            } else {
+                files.putIfAbsent(record + ".shared", "");
+            }
         }
         if (!before.equals(files) && !call.get("markers").isEmpty()) {
             files.put(RestartForSettings.MARKERS + call.get("markers"), "");

@@ -18,6 +18,8 @@ die() { printf '%s\n' "$1"; exit 1; }
 has() { command -v "$1" > /dev/null 2>&1; }
 exists() { [ -e "$1" ] || [ -L "$1" ]; }
 listed() { case $nl$2$nl in *"$nl$1$nl"*) ;; *) return 1 ;; esac; }
+# Succeeds if ignore_changes leaves the field as it is on the host.
+keeps() { listed "$1" "$kept"; }
 encode() { printf '%s\n' "$@" | base64; }
 # A refresh reports both. What is missing may still be provided by an earlier step.
 refuse() { if [ "$action" = read ]; then say problem "$1"; else die "$1"; fi; }
@@ -206,6 +208,29 @@ release_file() {
         delete_file "$1"
     fi
     rm -f "$rec/claimed" "$rec/earlier"
+}
+
+# The record of a file or unit has the digest of what skep wrote last, and is marked as shared while the content is ignored.
+write_content() {
+    write_file "$@"
+    sha256sum < "$1" > "$rec/written"
+}
+claim_content() {
+    claim_file "$1"
+    if keeps content; then : > "$rec/shared"; else rm -f "$rec/shared"; fi
+}
+is_written() { [ -f "$1" ] && [ ! -L "$1" ] && [ "$(sha256sum < "$1")" = "$(cat "$rec/written" 2> /dev/null)" ]; }
+belongs_to_others() { [ -e "$rec/shared" ] && { ! is_written "$1" && { exists "$1" || [ ! -e "$rec/written" ]; }; }; }
+say_release() {
+    if belongs_to_others "$1"; then
+        say removal "the file stays, because skep did not write its content"
+    elif [ -e "$rec/claimed" ]; then
+        if exists "$rec/earlier"; then say removal "the earlier file is restored"; else say removal "the file is deleted"; fi
+        # Release 0.3.0 recorded no digest.
+        if [ -f "$1" ] && ! is_written "$1" && { [ -e "$rec/written" ] || [ "$(sha256sum < "$1")" != "$digest  -" ]; }; then
+            say removal "changes made to its content on the host are lost"
+        fi
+    fi
 }
 
 say_content() {

@@ -23,19 +23,38 @@ file_read() {
     exists "$path" || return 0
     say_owner
     say_content "$path"
-    if exists "$rec/earlier"; then say removal "the earlier file is restored"; elif [ ! -e "$rec" ]; then say removal "the file stays"; fi
+    if [ -e "$rec" ]; then say_release "$path"; else say removal "the file stays"; fi
+}
+
+keep_owner() {
+    exists "$path" || return 0
+    if keeps owner; then owner=; fi
+    if keeps group; then group=; fi
+    if keeps mode; then mode=; fi
 }
 
 file_apply() {
     open_record || :
-    claim_file "$path"
-    write_file "$path" "$content" "$default_mode" "$mode" "$owner" "$group" "$validate"
+    claim_content "$path"
+    keep_owner
+    if ! keeps content || ! exists "$path"; then
+        write_content "$path" "$content" "$default_mode" "$mode" "$owner" "$group" "$validate"
+    elif [ -n "$owner$group$mode" ]; then
+        [ ! -L "$path" ] || die "$path is a link, so name the file that it points to"
+        # In place, because another program may be writing to it.
+        set_owner "$owner" "$group" "$mode"
+    fi
 }
 
 file_remove() {
     [ -e "$rec" ] || return 0
     undo_record
-    release_file "$path"
+    if ! belongs_to_others "$path"; then
+        release_file "$path"
+    elif [ -f "$path" ] && [ ! -L "$path" ] && [ -f "$rec/earlier" ] && [ ! -L "$rec/earlier" ]; then
+        # shellcheck disable=SC2046
+        set_owner $(stat -c "%u$nl%g${nl}0%04a" "$rec/earlier")
+    fi
     remove_directories
     rm -rf "$rec"
 }
@@ -69,6 +88,7 @@ set_owner() {
 directory_apply() {
     if open_record && [ -d "$path" ]; then stat -c "%u$nl%g${nl}0%04a" "$path" > "$rec/earlier"; fi
     [ -d "$path" ] || changed=yes
+    keep_owner
     make_directory "$path"
     set_owner "$owner" "$group" "$mode"
 }

@@ -122,9 +122,10 @@ is_needed() {
 
 package_apply() {
     prepare_tool
-    [ -z "$url" ] || add_repository
+    [ -z "$url" ] || keeps repository || add_repository
+    if keeps repository; then dropped=$(printf '%s\n' "$dropped" | sed '/^@/d'); fi
     set --
-    for name in $names; do is_installed "$name" || set -- "$@" "$name"; done
+    for name in $names; do keeps names || is_installed "$name" || set -- "$@" "$name"; done
     if [ $# != 0 ]; then
         # Outside the transaction, because what a failed installation leaves behind is skep's too.
         for name; do : > "$store/package/$name"; done

@@ -16,6 +16,7 @@ unit_read() {
     if $brief; then say running "$running"; else say running "$active"; fi
     [ -z "$has_content" ] || say_content "$(unit_file)"
     if [ -e "$rec/existed" ]; then say removal "the unit returns to its earlier state"; fi
+    say_release "$(unit_file)"
 }
 
 # set_unit ENABLED RUNNING
@@ -31,14 +32,20 @@ set_unit() {
     esac
 }
 
+release_unit() { belongs_to_others "$(unit_file)" || release_file "$(unit_file)"; }
+
 unit_apply() {
     if open_record && $loaded; then printf '%s\n' "$boots" "$active" > "$rec/existed"; fi
-    if [ -n "$has_content" ]; then
-        claim_file "$(unit_file)"
+    if $loaded && keeps enabled; then enabled=$boots; fi
+    if $loaded && keeps running; then running=$active; fi
+    if $loaded && keeps content; then
+        claim_content "$(unit_file)"
+    elif [ -n "$has_content" ]; then
+        claim_content "$(unit_file)"
         if [ "$init" = systemd ]; then default_mode=${default_mode:-644}; else default_mode=700; fi
-        write_file "$(unit_file)" "$content" "$default_mode"
+        write_content "$(unit_file)" "$content" "$default_mode"
     else
-        release_file "$(unit_file)"
+        release_unit
     fi
     if [ -n "$changed" ] && $running && $active; then refresh_unit restart "$name"; fi
     set_unit "$enabled" "$running"
@@ -48,13 +55,13 @@ unit_remove() {
     [ -e "$rec" ] || return 0
     undo_record
     if [ -e "$rec/existed" ]; then
-        release_file "$(unit_file)"
+        release_unit
         [ -z "$changed" ] || refresh_unit restart "$name"
         unit_state "$name"
         if $loaded; then set_unit $(cat "$rec/existed"); fi
     else
         set_unit false false
-        release_file "$(unit_file)"
+        release_unit
     fi
     rm -rf "$rec"
 }
@@ -80,7 +87,7 @@ sysctl_read() {
         say exists
         say values "$key=$(cat "$proc")"
         if [ -e "$rec" ]; then say managed; fi
-        [ "$(cat "$conf" 2> /dev/null)" = "$entry" ] || say in_effect false
+        [ -e "$rec/shared" ] || [ "$(cat "$conf" 2> /dev/null)" = "$entry" ] || say in_effect false
     done
     say removal "the earlier values are restored"
 }
@@ -98,7 +105,10 @@ set_parameter() {
 sysctl_apply() {
     for entry in $values; do
         select_key "$entry"
-        if open_record; then tr '\t' ' ' < "$proc" > "$rec/earlier"; fi
+        open_record || :
+        if keeps values || keeps "values.$key"; then : > "$rec/shared"; continue; fi
+        rm -f "$rec/shared"
+        [ -e "$rec/earlier" ] || tr '\t' ' ' < "$proc" > "$rec/earlier"
         set_parameter "${entry#*=}"
         [ "$(tr '\t' ' ' < "$proc")" = "${entry#*=}" ] || die "the kernel reports $key as $(cat "$proc"), so write it that way"
         write_file "$conf" "$(encode "$entry")" 644

@@ -74,7 +74,12 @@ unmount() {
     changed=yes
 }
 
+# field LINE NUMBER
+field() { printf '%s\n' "$1" | awk -v field="$2" '{ print $field }'; }
+
 mount_apply() {
+    line_now=$(entries /etc/fstab 2 | tail -n 1)
+    if keeps in_effect || { keeps device && [ -n "$line_now" ]; }; then blank=; fi
     if [ -n "$blank" ]; then
         # Outside the transaction: a mkfs that is interrupted leaves data without a signature, and may be repeated.
         printf '%s\n' "$disk" > "$rec.formatting"
@@ -83,12 +88,23 @@ mount_apply() {
         rm "$rec.formatting"
     fi
     if open_record && is_mounted; then : > "$rec/existed"; fi
+    if keeps in_effect; then return; fi
     [ -z "$blank" ] || printf '%s\n' "$device" > "$rec/formatted"
     # The kernel's names for disks can change at boot. nofail keeps the host reachable without the disk.
     source=$fstab_device extra=nofail pass=0
     if [ -b "$disk" ] && [ -n "$(probe UUID)" ]; then source=UUID=$(probe UUID) pass=2; fi
     case $type in nfs* | cifs | smb3 | glusterfs | ceph | ocfs2 | fuse.*) extra=nofail,_netdev ;; esac
     entry="$source $fstab_path $type $options,$extra 0 $pass" previous=$(cat "$rec/entry" 2> /dev/null || :)
+    if [ -n "$line_now" ] && { keeps device || keeps type || keeps options; }; then
+        all_options=$options,$extra
+        if keeps device; then source=$(field "$line_now" 1); fi
+        if keeps type; then type=$(field "$line_now" 3); fi
+        if keeps options; then all_options=$(field "$line_now" 4); fi
+        entry="$source $fstab_path $type $all_options 0 $pass"
+        if [ "$(field "$line_now" 1) $(field "$line_now" 3) $(field "$line_now" 4)" = "$source $type $all_options" ]; then
+            entry=$line_now previous=$line_now
+        fi
+    fi
     remount=
     if is_mounted && [ -n "$previous" ] && [ "$previous" != "$entry" ]; then
         if [ "${previous%% *}" = "$source" ] && [ "$extra" = nofail ]; then remount=yes; else unmount; fi
@@ -118,7 +134,7 @@ mount_remove() {
     # First, so that the engine does not stop with the mount.
     delete_file "$(drop_in)"
     if is_mounted && [ ! -e "$rec/existed" ]; then unmount; fi
-    set_entry 2 "$(cat "$rec/fstab")"
+    [ ! -e "$rec/fstab" ] || set_entry 2 "$(cat "$rec/fstab")"
     remove_directories
     rm -rf "$rec"
 }
@@ -155,6 +171,8 @@ delete_swap() {
 
 swap_apply() {
     if open_record && is_swapping; then : > "$rec/existed"; fi
+    if keeps in_effect; then return; fi
+    if keeps size && [ -f "$path" ]; then size=$(stat -c %s "$path"); fi
     if [ "$(stat -c %s "$path" 2> /dev/null)" != "$size" ]; then
         delete_swap
         : > "$rec/created"
@@ -177,7 +195,7 @@ swap_apply() {
 swap_remove() {
     [ -e "$rec" ] || return 0
     undo_record
-    set_entry 1 "$(cat "$rec/fstab")"
+    [ ! -e "$rec/fstab" ] || set_entry 1 "$(cat "$rec/fstab")"
     if [ -e "$rec/created" ]; then delete_swap; elif is_swapping && [ ! -e "$rec/existed" ]; then swapoff "$path"; fi
     rm -rf "$rec"
 }

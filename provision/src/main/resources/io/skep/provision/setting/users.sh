@@ -131,12 +131,15 @@ set_keys() {
 
 user_apply() {
     open_record || :
-    [ -n "$home" ] || create_user
-    [ -z "$shell" ] || set_shell "$shell"
-    for group in $(lines_of "$rec/groups"); do listed "$group" "$groups" || leave_group "$group"; done
-    for group in $groups; do join_group "$group"; done
-    printf '%s\n' "$groups" > "$rec/groups"
-    set_keys
+    if [ -z "$home" ]; then kept=; create_user; fi
+    [ -z "$shell" ] || keeps shell || set_shell "$shell"
+    if ! keeps groups; then
+        for group in $(lines_of "$rec/groups"); do listed "$group" "$groups" || leave_group "$group"; done
+        for group in $groups; do join_group "$group"; done
+        printf '%s\n' "$groups" > "$rec/groups"
+    fi
+    keeps keys || set_keys
+    if keeps sudo; then return; fi
     if [ "$sudo" = true ]; then write_file "$sudoers" "$(sudo_rule | base64)" 440 440 0 0; else delete_file "$sudoers"; fi
 }
 

@@ -1,5 +1,6 @@
 package io.skep.swarm.service;
 
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
@@ -12,8 +13,10 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Keeps what other tools have set in the fields of a service that {@code ignore_changes} names. */
 final class IgnoredFields {
@@ -30,6 +33,11 @@ final class IgnoredFields {
             "network",
             "networks");
 
+    private static final String ENV = "env";
+
+    /** In the spec of an update, the names of the variables that keep their values. */
+    private static final String KEPT_ENV = "kept_env";
+
     private IgnoredFields() {}
 
     /** Leaves the ignored fields out, because another tool may set them again between the plan and the step. */
@@ -37,7 +45,40 @@ final class IgnoredFields {
         Lifecycle lifecycle = context.lifecycle(update.address());
         TreeMap<String, Value> fields = new TreeMap<>(update.after().entries());
         fields.keySet().removeIf(name -> lifecycle.ignores(name) && !ALWAYS_SENT.contains(name));
+        List<String> variables = lifecycle.ignoredPaths().stream()
+                .filter(path -> isVariable(path, update.after()))
+                .map(path -> IgnoreChanges.keyOf(path.getLast()))
+                .toList();
+        if (!variables.isEmpty() && fields.get(ENV) instanceof Entries env) {
+            TreeMap<String, Value> others = new TreeMap<>(env.entries());
+            others.keySet().removeAll(variables);
+            fields.put(ENV, new Entries(others));
+            fields.put(KEPT_ENV, Values.texts(variables));
+        }
         return new Entries(fields);
+    }
+
+    static boolean isLeftOut(List<String> path, Entries spec) {
+        return path.size() == 1 ? !ALWAYS_SENT.contains(IgnoreChanges.keyOf(path.getFirst())) : isVariable(path, spec);
+    }
+
+    private static boolean isVariable(List<String> path, Entries spec) {
+        return path.size() == 2 && IgnoreChanges.keyOf(path.getFirst()).equals(ENV) && spec.get(ENV) instanceof Entries;
+    }
+
+    /** Completes the spec of {@link #forUpdate} with the ignored variables of the service, because the engine takes all at once. */
+    static Entries withKeptVariables(Entries spec, JsonNode current) {
+        if (!(spec.get(KEPT_ENV) instanceof Value.Items(var kept) && spec.get(ENV) instanceof Entries given)) {
+            return spec;
+        }
+        Entries env = given;
+        for (JsonNode line : current.at("/TaskTemplate/ContainerSpec/Env")) {
+            String[] parts = line.asString().split("=", 2);
+            if (kept.contains(Values.text(parts[0]))) {
+                env = env.with(parts[0], Values.text(parts.length > 1 ? parts[1] : ""));
+            }
+        }
+        return spec.with(ENV, env).with(KEPT_ENV, Value.NOTHING);
     }
 
     /** Gives a replacement the digest of an ignored image, which the observed values may leave out. */

@@ -223,6 +223,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     }
 
     @Override
+    public boolean leavesIgnored(List<String> path, Entries spec) {
+        return IgnoredFields.isLeftOut(path, spec);
+    }
+
+    @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
         Address address = update.address();
         Entries after = update.after();

@@ -68,8 +68,9 @@ public record UpdateService(
                 ApiPath.to("/services", id, "update"),
                 (current, spec) -> {
                     scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
+                    Entries fields = IgnoredFields.withKeptVariables(options.spec(), spec);
                     RemovedFields.removeFrom(spec, removed);
-                    ServiceDocument.patch(spec, address, options.spec(), references, context.ownership());
+                    ServiceDocument.patch(spec, address, fields, references, context.ownership());
                     return forceIfStuck(new SwarmService(current), spec, blocked);
                 },
                 current -> failedJob || new SwarmService(current).hasFailedUpdate(),

@@ -1,6 +1,7 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
@@ -155,8 +156,9 @@ final class StalePlanCheck {
 
     private boolean hasSameSecrets(Value value, DeferredValues deferredValues) {
         return switch (value) {
-            case Masked(String digest, var _) ->
-                digests.of(deferredValues.reveal(value)).equals(digest);
+            case Masked secret ->
+                IgnoreChanges.isOutdated(secret)
+                        || digests.of(deferredValues.reveal(value)).equals(secret.digest());
             case Entries(var entries) ->
                 entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));
             case Items(var items) -> items.stream().allMatch(element -> hasSameSecrets(element, deferredValues));

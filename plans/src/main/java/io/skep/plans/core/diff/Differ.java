@@ -47,6 +47,10 @@ public final class Differ {
         return differences;
     }
 
+    boolean differ(Value desired, Value stored) {
+        return !equality.areEqual(new Type.Anything(), desired, stored);
+    }
+
     /** The desired, stored and observed values at one path. */
     private record ComparedValues(Value desired, Value stored, Value observed) {
         ComparedValues at(String key) {

@@ -1,29 +1,73 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Implements {@code ignore_changes}: the ignored parts of an existing resource keep their observed values. */
 public final class IgnoreChanges {
 
+    /** The expression of an outdated secret, and the name under which it captures the original. Stored in plans and states. */
+    private static final String OUTDATED = "outdated_secret";
+
     private IgnoreChanges() {}
 
-    /**
-     * Returns the desired spec with every ignored part set to its current value.
-     *
-     * @param stored the previously applied spec; used for secrets, which a refresh does not return
-     */
-    public static Entries apply(Lifecycle lifecycle, Entries desired, Entries stored, Entries observed) {
+    /** Returns the desired spec with every ignored part set to its current value, or to the stored one if it is secret. */
+    public static Entries apply(PlanInputs inputs, Address address, Entries desired, Entries observed) {
+        Entries stored = inputs.storedSpec(address);
+        List<String> keptBySteps = Diffing.of(inputs.types().of(address)).keptBySteps();
         Entries result = desired;
-        for (List<String> path : ignoredPaths(lifecycle, desired, stored)) {
-            result = keepCurrentValue(result, stored, observed, path);
+        for (List<String> path : ignoredPaths(inputs.directives().lifecycle(address), desired, stored)) {
+            if (!keptBySteps.contains(keyOf(path.getFirst()))) {
+                result = keepCurrentValue(inputs.differ(), result, stored, observed, path);
+            }
         }
         return result;
+    }
+
+    /**
+     * Returns the ignored secrets that a change of the resource overwrites all the same, so that the plan shows them. The state
+     * has only a secret's expression, so a step that must send one sends what the expression gives now.
+     *
+     * @param spec the result of {@link #apply}
+     * @param unmask computes the stored secrets in a value
+     */
+    public static List<Difference> overwritten(
+            PlanInputs inputs, Address address, Entries spec, Entries observed, UnaryOperator<Value> unmask) {
+        Lifecycle lifecycle = inputs.directives().lifecycle(address);
+        ResourceType type = inputs.types().of(address);
+        Diffing diffing = Diffing.of(type);
+        Entries sent = Entries.NONE;
+        for (List<String> path : ignoredPaths(lifecycle, spec, Entries.NONE)) {
+            String key = keyOf(path.getFirst());
+            if (SecretMasking.containsSecret(spec.get(key))
+                    && !diffing.keptBySteps().contains(key)
+                    && !diffing.leavesIgnored(path, spec)) {
+                sent = sent.with(key, unmask.apply(spec.get(key)));
+            }
+        }
+        return inputs.differ().differences(type.schema(), sent, Entries.NONE, observed).stream()
+                .filter(difference -> isIgnored(lifecycle, difference) && !difference.forcesReplacement())
+                .toList();
+    }
+
+    /** Returns whether a stored secret was kept although its expression gives another value by now. */
+    public static boolean isOutdated(Value.Masked secret) {
+        return secret.source().expression().equals(OUTDATED);
+    }
+
+    private static Value outdated(Value stored) {
+        return stored instanceof Value.Masked secret && !isOutdated(secret)
+                ? new Value.Masked(secret.digest(), new Value.Source(OUTDATED, Entries.NONE.with(OUTDATED, secret)))
+                : OpaqueValues.mapElements(stored, IgnoreChanges::outdated);
     }
 
     /** Returns whether a difference is ignored. */
@@ -60,7 +104,8 @@ public final class IgnoreChanges {
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 
-    private static Entries keepCurrentValue(Entries desired, Entries stored, Entries observed, List<String> path) {
+    private static Entries keepCurrentValue(
+            Differ differ, Entries desired, Entries stored, Entries observed, List<String> path) {
         String key = keyOf(path.getFirst());
         if (path.size() == 1) {
             Value storedValue = stored.get(key);
@@ -68,10 +113,18 @@ public final class IgnoreChanges {
                     SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
             boolean markedLater =
                     secret && OpaqueValues.reveal(desired.get(key)).equals(storedValue);
+            if (secret && differ.differ(desired.get(key), storedValue)) {
+                return desired.with(key, outdated(storedValue));
+            }
             Value result = markedLater ? desired.get(key) : secret ? storedValue : observed.get(key);
             return desired.with(key, result);
         }
+        if (SecretMasking.isSecret(desired.get(key))) {
+            // A map that is sensitive as a whole has no parts, and is compared as a whole.
+            return desired;
+        }
         Entries inner = keepCurrentValue(
+                differ,
                 Differ.asEntries(desired.get(key)),
                 Differ.asEntries(stored.get(key)),
                 Differ.asEntries(observed.get(key)),

@@ -103,6 +103,19 @@ public final class Capabilities {
             return Entries.NONE;
         }
 
+        /**
+         * Returns the attributes that keep their configured value although they are ignored. Their observed value may only
+         * describe the object, so the steps leave them alone, and use the configured value for a new object.
+         */
+        default List<String> keptBySteps() {
+            return List.of();
+        }
+
+        /** Returns whether an update leaves out an ignored path of the spec, instead of sending its value again. */
+        default boolean leavesIgnored(List<String> path, Entries spec) {
+            return false;
+        }
+
         /** Returns whether an object that exists but is not in the state is planned as an update, which shows its differences. */
         default boolean updatesExisting() {
             return false;

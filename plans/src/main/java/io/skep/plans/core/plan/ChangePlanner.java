@@ -165,11 +165,10 @@ final class ChangePlanner {
 
     /** Returns the desired spec with {@code ignore_changes} applied. */
     private Entries applyIgnoreChanges(Address address, Entries spec) {
-        Lifecycle lifecycle = inputs.directives().lifecycle(address);
         boolean exists =
                 inputs.stored(address).isPresent() || inputs.importId(address).isPresent();
         return exists && inputs.observed(address, spec) instanceof Observed.Present(Entries values, var _)
-                ? IgnoreChanges.apply(lifecycle, spec, inputs.storedSpec(address), values)
+                ? IgnoreChanges.apply(inputs, address, spec, values)
                 : spec;
     }
 
@@ -277,6 +276,9 @@ final class ChangePlanner {
         recreatedDependencies(resource, Coupling.REPLACED)
                 .forEach(dependency -> differences.add(replacedDependency(dependency)));
         addInducedDifferences(differences, spec, resource);
+        if (!differences.isEmpty()) {
+            differences.addAll(IgnoreChanges.overwritten(inputs, address, spec, values, deferredValues::unmask));
+        }
         Optional<Change.Cause> cause = forcesReplacement
                 ? Optional.of(Change.Cause.DIFFERENCES)
                 : differences.stream().anyMatch(Difference::forcesReplacement)
