@@ -28,6 +28,9 @@ final class ObservedSetting {
     /** The observed value that holds further differences for the plan, each as a list of before and after. */
     static final String CHANGES = "changes";
 
+    /** The difference of a mount that holds containerd's data, but does not hold back its start. */
+    static final String CONTAINERD_WAITS = "containerd_waits";
+
     static final String CONTENT_AT_NEW_PATH = "content_at_new_path";
 
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
@@ -82,6 +85,9 @@ final class ObservedSetting {
             }
             if (has("due")) {
                 change("restart_due", Values.bool(true), Values.bool(false));
+            }
+            if (has("containerd_ignores")) {
+                change(CONTAINERD_WAITS, Values.bool(false), Values.bool(true));
             }
             showFileAtNewPath();
         }

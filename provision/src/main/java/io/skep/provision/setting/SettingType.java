@@ -67,14 +67,15 @@ public final class SettingType extends OnHostType implements Diffing {
                 : Entries.NONE;
     }
 
-    /** Returns whether a change may alter the host, and not only the state. */
+    /** Returns whether a change may alter the running host, and not only the state or the order of the next boot. */
     static boolean changesHost(Change change) {
         return switch (change) {
             case Change.Update update ->
                 update.differences().isEmpty()
                         || !update.differences().stream()
                                 .map(Difference::path)
-                                .allMatch(SettingSpec.CONTROLS::contains);
+                                .allMatch(path -> SettingSpec.CONTROLS.contains(path)
+                                        || path.equals(ObservedSetting.CONTAINERD_WAITS));
             case Change.Create _, Change.Replace _, Change.Delete _ -> true;
             case Change.NoOp _, Change.Forget _ -> false;
         };
@@ -192,8 +193,12 @@ public final class SettingType extends OnHostType implements Diffing {
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return changesHost(update) || context.isPending(update.address())
-                ? complete(configure(update.address(), update.after()), context)
+        if (changesHost(update) || context.isPending(update.address())) {
+            return complete(configure(update.address(), update.after()), context);
+        }
+        Entries quiet = update.after().with("restart", Value.NOTHING).with("reboot", Value.NOTHING);
+        return update.differences().stream().map(Difference::path).anyMatch(ObservedSetting.CONTAINERD_WAITS::equals)
+                ? complete(configure(update.address(), quiet), context)
                 : List.of();
     }
 

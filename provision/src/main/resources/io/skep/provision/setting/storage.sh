@@ -17,7 +17,18 @@ has_entry() { [ -s "$rec/entry" ] && [ "$(entries /etc/fstab "$1")" = "$(cat "$r
 
 is_mounted() { [ -n "$(entries /proc/mounts 2)" ]; }
 is_local() { case $type in ext[234] | xfs | btrfs) ;; *) return 1 ;; esac; }
-drop_in() { echo "/etc/systemd/system/docker.service.d/skep-mount-$id.conf"; }
+drop_in() { echo "/etc/systemd/system/${1:-docker}.service.d/skep-mount-$id.conf"; }
+require_mount() { write_file "$(drop_in "$1")" "$(encode '[Unit]' "RequiresMountsFor=\"$(printf %s "$path" | sed 's/%/%%/g')\"")" 644; }
+# Succeeds if the mount is above, at or inside containerd's data directory.
+covers_containerd() {
+    [ "$init" = systemd ] || return 1
+    root=$(sed -n "s/^ *root *= *[\"']\(\/[^\"']*\).*/\1/p; /^ *\[/q" /etc/containerd/config.toml 2> /dev/null || :)
+    for each in /var/lib/containerd $root $(readlink -f "${root:-/var/lib/containerd}" || :); do
+        case $each/ in "$path"/*) return 0 ;; esac
+        case $path in "$each"/*) return 0 ;; esac
+    done
+    return 1
+}
 probe() { blkid -c /dev/null "$disk" 2> /dev/null | sed -n "s/.* $1=\"\\([^\"]*\\)\".*/\\1/p"; }
 
 # Sets disk, and blank if it may be formatted. Data need not have a signature, so the first MiB must be zero too.
@@ -65,6 +76,7 @@ mount_read() {
     is_mounted || [ -n "$(entries /etc/fstab 2)" ] || return 0
     say exists
     if ! is_mounted || ! has_entry 2 || { [ "$init" = systemd ] && [ ! -e "$(drop_in)" ]; }; then say in_effect false; fi
+    if covers_containerd && [ ! -e "$(drop_in containerd)" ]; then say containerd_ignores; fi
     if [ -e "$rec/existed" ]; then say removal "it stays mounted"; else say removal "it is unmounted, and its data stays"; fi
 }
 
@@ -123,8 +135,12 @@ mount_apply() {
         is_mounted || die "$device was not mounted at $path"
         changed=yes
     fi
-    if [ "$init" = systemd ]; then
-        write_file "$(drop_in)" "$(encode '[Unit]' "RequiresMountsFor=\"$(printf %s "$path" | sed 's/%/%%/g')\"")" 644
+    if [ "$init" = systemd ]; then require_mount docker; fi
+    if covers_containerd; then
+        # This matters only at the next boot, so it is no reason to restart anything.
+        changed_before=$changed
+        require_mount containerd
+        changed=$changed_before
     fi
 }
 
@@ -133,6 +149,7 @@ mount_remove() {
     undo_record
     # First, so that the engine does not stop with the mount.
     delete_file "$(drop_in)"
+    delete_file "$(drop_in containerd)"
     if is_mounted && [ ! -e "$rec/existed" ]; then unmount; fi
     [ ! -e "$rec/fstab" ] || set_entry 2 "$(cat "$rec/fstab")"
     remove_directories

@@ -185,7 +185,7 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
     /**
      * Returns the first-boot script that formats the data disk and mounts the engine's directories on it, or empty if
      * the host has no data disk. The device name depends on the instance type, so the script looks for a blank disk of
-     * the right size.
+     * the right size. With {@code nofail}, the host boots without the disk, but nothing waits for it unless a unit says so.
      */
     private Optional<String> dataDiskScript() {
         return gibibytes(settings.dataSize()).map(size -> """
@@ -203,7 +203,10 @@ record InstanceLauncher(Ec2Region region, HostTag tag, AwsSettings settings, Str
                     mkdir -p "/srv/skep-data/$folder" "/var/lib/$folder"
                     echo "/srv/skep-data/$folder /var/lib/$folder none bind,nofail,x-systemd.requires-mounts-for=/srv/skep-data 0 0" >> /etc/fstab
                     mount "/var/lib/$folder"
+                    mkdir -p "/etc/systemd/system/$folder.service.d"
+                    printf '[Unit]\\nRequiresMountsFor=/var/lib/docker /var/lib/containerd\\n' > "/etc/systemd/system/$folder.service.d/data-disk.conf"
                 done
+                [ ! -d /run/systemd/system ] || systemctl daemon-reload
                 """.formatted((long) size << 30));
     }
 

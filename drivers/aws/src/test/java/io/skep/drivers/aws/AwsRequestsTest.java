@@ -125,7 +125,7 @@ class AwsRequestsTest {
                 .containsEntry("BlockDeviceMapping.2.Ebs.VolumeSize", "100")
                 .containsEntry("BlockDeviceMapping.2.Ebs.Iops", "4000");
         assertThat(new String(Base64.getDecoder().decode(run.get("UserData")), StandardCharsets.UTF_8))
-                .contains("mkfs.ext4", "touch /done")
+                .contains("mkfs.ext4", "touch /done", "RequiresMountsFor=/var/lib/docker /var/lib/containerd")
                 .contains("$2 == 107374182400 ");
         assertThat(account.instances(topology).getFirst().placement().availabilityZone())
                 .isEqualTo("eu-central-1c");

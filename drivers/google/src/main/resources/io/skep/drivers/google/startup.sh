@@ -35,6 +35,11 @@ if [ -e "$disk" ] && ! grep -q " $data " /etc/fstab; then
         "$data" "$part" "$part" "$data" "$options"
     done
   } >> /etc/fstab
+  # The order alone would let both start on the boot disk if a mount fails.
+  for part in docker containerd; do
+    mkdir -p "/etc/systemd/system/$part.service.d"
+    printf '[Unit]\nRequiresMountsFor=/var/lib/docker /var/lib/containerd\n' > "/etc/systemd/system/$part.service.d/data-disk.conf"
+  done
   systemctl daemon-reload
 fi
 if [ -e "$disk" ]; then

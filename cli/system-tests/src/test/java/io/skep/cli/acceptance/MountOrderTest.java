@@ -1,0 +1,80 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With real systemd, containerd does not start without a mount that holds its data. */
+@Tag("slow")
+@Tag("hosts")
+class MountOrderTest {
+
+    private static final String HOST = """
+            skep { name = "mountorder" }
+            host "a" {
+              driver "lab" { system = "debian:trixie" }
+              engine {}
+            }
+            """;
+
+    private static final String MOUNTS = """
+            mount "images" { path = "/var/lib/containerd/part"  device = "tmpfs"  type = "tmpfs"  restart = ["docker.service"] }
+            mount "other" { path = "/var/lib/containerd2"  device = "tmpfs"  type = "tmpfs" }
+            """;
+
+    private static final String RUNNING =
+            "systemctl show -p InvocationID docker containerd; cat /var/lib/containerd/part/data";
+    private static final String NEEDS = "systemctl show -p Requires -p After containerd";
+
+    @TempDir
+    private Path root;
+
+    private final Lab lab = new Lab("mountorder");
+
+    private List<String> sh(String script) throws InterruptedException {
+        return lab.exec("a", "sh", "-c", script);
+    }
+
+    @Test
+    void a_host_of_an_earlier_release_gets_the_order_without_a_restart() throws Exception {
+        Example example = Example.fromText(HOST, "mountorder", root);
+        Path mounts = Files.writeString(example.directory().resolve("mounts.hcl"), MOUNTS);
+        Skep skep = example.skep(Map.of());
+        try {
+            skep.succeed("apply", "-auto-approve");
+            sh("rm /etc/systemd/system/containerd.service.d/skep-mount-*; systemctl daemon-reload");
+            sh("echo images > /var/lib/containerd/part/data");
+            assertThat(sh(NEEDS)).noneMatch(line -> line.contains("part.mount"));
+            List<String> before = sh(RUNNING);
+
+            assertThat(skep.succeed("apply", "-auto-approve"))
+                    .contains("containerd_waits = false -> true", "1 to change");
+
+            skep.succeed("plan", "-detailed-exitcode");
+            assertThat(sh(RUNNING)).isEqualTo(before);
+            assertThat(sh(NEEDS))
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("part.mount") && !line.contains("d2.mount"));
+            assertThat(sh("""
+                    systemctl stop docker.socket docker containerd; umount /var/lib/containerd/part
+                    cp /etc/fstab /run/fstab; sed -i '/part /s/defaults/broken/' /etc/fstab; systemctl daemon-reload
+                    systemctl start containerd 2> /dev/null; systemctl is-active containerd
+                    cp /run/fstab /etc/fstab; systemctl daemon-reload
+                    systemctl start containerd; grep -c /part /proc/mounts; systemctl start docker
+                    """)).containsExactly("inactive", "1");
+
+            Files.delete(mounts);
+            skep.succeed("apply", "-auto-approve");
+            assertThat(sh("find /etc/systemd -name 'skep-mount-*'; systemctl is-active docker containerd"))
+                    .containsExactly("active", "active");
+        } finally {
+            lab.removeAll();
+        }
+    }
+}
