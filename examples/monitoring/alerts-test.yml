@@ -148,6 +148,8 @@ tests:
     input_series:
       - { series: 'skep_backup_failed{volume="db"}', values: 0x9 1x9 0x20 }
       - { series: 'skep_backup_late{volume="db"}', values: 0x29 1x10 }
+      - { series: 'skep_drill_failed{volume="db"}', values: 0x9 1x9 0x20 }
+      - { series: 'skep_drill_late{volume="db"}', values: 0x29 1x10 }
       - { series: 'skep_volume_active{volume="db"}', values: 1x19 0x20 }
     alert_rule_test:
       - { alertname: SkepBackupFailed, eval_time: 25m, exp_alerts: [] }
@@ -159,6 +161,15 @@ tests:
               summary: The backup of volume db failed or is late.
               description: Run skep status.
       - { alertname: SkepBackupFailed, eval_time: 35m, exp_alerts: *backup }
+      - { alertname: SkepDrillFailed, eval_time: 25m, exp_alerts: [] }
+      - alertname: SkepDrillFailed
+        eval_time: 15m
+        exp_alerts: &drill
+          - exp_labels: { severity: warning, volume: db }
+            exp_annotations:
+              summary: The drill of volume db failed or is late.
+              description: Run skep status.
+      - { alertname: SkepDrillFailed, eval_time: 35m, exp_alerts: *drill }
       - { alertname: SkepVolumeUnavailable, eval_time: 25m, exp_alerts: [] }
       - alertname: SkepVolumeUnavailable
         eval_time: 35m

@@ -75,6 +75,14 @@ groups:
           summary: "The backup of volume {{ $labels.volume }} failed or is late."
           description: "Run skep status."
 
+      - alert: SkepDrillFailed
+        expr: skep_drill_failed == 1 or skep_drill_late == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "The drill of volume {{ $labels.volume }} failed or is late."
+          description: "Run skep status."
+
       - alert: SkepDrift
         expr: skep_resources_drifted > 0
         for: 30m

@@ -25,6 +25,7 @@ import io.skep.provision.setting.SettingType;
 import io.skep.provision.setting.SettingsCheck;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
+import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
@@ -84,7 +85,8 @@ public final class ProvisionTypes {
                 new DataRootWarning(),
                 new CloudMtuWarning(),
                 new ClosedPortWarning(),
-                new SettingsCheck());
+                new SettingsCheck(),
+                new OutdatedBackupScripts());
     }
 
     /**

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
  * The backups of a declared volume: its {@code backup} block, with the volume's host and name. May hold secrets.
  *
  * <p>A snapshot holds the directory {@code /_data}. It has the volume's name as its tag and the topology's name as its host, so it is
- * found wherever the volume was, and volumes can share a repository.
+ * found wherever the volume was, and volumes can share a repository. {@link Snapshot} has what the other tags say.
  */
 public record BackupSpec(
         String host,
@@ -34,7 +35,11 @@ public record BackupSpec(
         SortedMap<String, Long> keep,
         List<String> command,
         Optional<String> service,
-        boolean stop) {
+        boolean stop,
+        Optional<Drill> drill) {
+
+    /** A restore into a scratch volume, and the command that checks it. */
+    public record Drill(List<String> command, String schedule, Duration timeout) {}
 
     private static final Type TEXT = new Type.Text();
     private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
@@ -42,36 +47,48 @@ public record BackupSpec(
     private static final List<String> OWN_NAMES = List.of("RESTIC_REPOSITORY", "RESTIC_PASSWORD", "SKEP_TOPOLOGY");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='((?:[^']++|'\\\\'')*+)'\n");
 
-    /** The schema of the block. */
-    public static final Schema BLOCK = Schema.of(
+    private static final Schema DRILL = Schema.of(
             Attribute.required(
-                    "repository", TEXT, "The restic repository, such as \"s3:https://s3.example.org/backups\"."),
-            Attribute.required("password", TEXT, "The password that encrypts the repository. Must be sensitive."),
-            Attribute.defaulted(
-                    "environment",
-                    new Type.MapOf(TEXT, false),
-                    Entries.NONE,
-                    "Environment variables for restic, such as AWS_ACCESS_KEY_ID. Keys and passwords must be sensitive."),
-            Attribute.defaulted("schedule", TEXT, Values.text("@daily"), "When to back up, in cron syntax."),
-            Attribute.defaulted("time_zone", TEXT, Values.text(Cron.DEFAULT_ZONE), "The schedule's time zone."),
-            Attribute.defaulted(
-                    "keep",
-                    new Type.MapOf(new Type.Number(true), false),
-                    Entries.NONE,
-                    "How many snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
-            Attribute.optional(
                     "command",
                     new Type.ListOf(TEXT, true),
-                    "A command to run in the task before each backup, such as one that writes a dump into the volume."),
-            Attribute.optional(
-                    "service",
-                    TEXT,
-                    "The name of the service whose task runs the command, if several mount the volume."),
-            Attribute.defaulted(
-                    "stop",
-                    new Type.Bool(),
-                    Values.bool(false),
-                    "Whether the tasks that mount the volume stop during each backup."));
+                    "The command that checks a restored snapshot. It runs in the service's image instead of the entrypoint, and without a network."),
+            Attribute.defaulted("schedule", TEXT, Values.text("@weekly"), "When to run the drill, in cron syntax."),
+            Attribute.defaulted("timeout", new Type.Duration(), Values.text("1h"), "How long the command may run."));
+
+    /** The schema of the block. */
+    public static final Schema BLOCK = Schema.of(
+                    Attribute.required(
+                            "repository",
+                            TEXT,
+                            "The restic repository, such as \"s3:https://s3.example.org/backups\"."),
+                    Attribute.required(
+                            "password", TEXT, "The password that encrypts the repository. Must be sensitive."),
+                    Attribute.defaulted(
+                            "environment",
+                            new Type.MapOf(TEXT, false),
+                            Entries.NONE,
+                            "Environment variables for restic, such as AWS_ACCESS_KEY_ID. Keys and passwords must be sensitive."),
+                    Attribute.defaulted("schedule", TEXT, Values.text("@daily"), "When to back up, in cron syntax."),
+                    Attribute.defaulted("time_zone", TEXT, Values.text(Cron.DEFAULT_ZONE), "The schedule's time zone."),
+                    Attribute.defaulted(
+                            "keep",
+                            new Type.MapOf(new Type.Number(true), false),
+                            Entries.NONE,
+                            "How many snapshots to keep, by period: last, hourly, daily, weekly, monthly or yearly. Default: all."),
+                    Attribute.optional(
+                            "command",
+                            new Type.ListOf(TEXT, true),
+                            "A command to run in the task before each backup, such as one that writes a dump into the volume."),
+                    Attribute.optional(
+                            "service",
+                            TEXT,
+                            "The name of the service whose task runs the command and whose image runs the drill, if several mount the volume."),
+                    Attribute.defaulted(
+                            "stop",
+                            new Type.Bool(),
+                            Values.bool(false),
+                            "Whether the tasks that mount the volume stop during each backup."))
+            .withBlock("drill", false, false, DRILL);
 
     /** The schema of the resource. */
     public static final Schema SCHEMA = BLOCK.withAttributes(List.of(
@@ -89,7 +106,7 @@ public record BackupSpec(
     public static SortedMap<String, String> problems(Entries block) {
         BackupSpec spec = of(block);
         SortedMap<String, String> problems = new TreeMap<>();
-        for (String field : List.of("schedule", "time_zone", "keep", "command", "service", "stop")) {
+        for (String field : List.of("schedule", "time_zone", "keep", "command", "service", "stop", "drill")) {
             if (OpaqueValues.containsSecret(block.get(field)) || OpaqueValues.containsUnknown(block.get(field))) {
                 return new TreeMap<>(Map.of(field, field + " cannot be sensitive or unknown until apply."));
             }
@@ -99,9 +116,19 @@ public record BackupSpec(
                 || spec.keep.values().stream().anyMatch(count -> count < 1)) {
             problems.put("keep", "keep takes numbers above 0 for " + String.join(", ", PERIODS) + ".");
         }
-        if (spec.service.isPresent() && spec.command.isEmpty()) {
-            problems.put("service", "service has no effect without command.");
+        if (spec.service.isPresent() && spec.command.isEmpty() && spec.drill.isEmpty()) {
+            problems.put("service", "service has no effect without command or a drill block.");
         }
+        spec.drill.ifPresent(drill -> {
+            Cron.problem(drill.schedule, Cron.DEFAULT_ZONE)
+                    .ifPresent(problem -> problems.put("drill.schedule", problem + "."));
+            if (drill.command.isEmpty() || drill.command.getFirst().isEmpty()) {
+                problems.put("drill.command", "The drill's command names no program.");
+            }
+            if (drill.timeout.toSeconds() < 1) {
+                problems.put("drill.timeout", "The drill's timeout is at least one second.");
+            }
+        });
         if (block.get("password") instanceof Value.Text) {
             problems.put("password", inClear("password"));
         } else if (spec.password.isEmpty() && block.get("password") instanceof Value.Secret) {
@@ -132,6 +159,13 @@ public record BackupSpec(
 
     private static String inClear(String subject) {
         return "The " + subject + " would be stored in clear. Take it from a variable with sensitive = true.";
+    }
+
+    /** Returns a sentence, after a space, if a service may be unable to use the restored files themselves. */
+    public String describeDump() {
+        return command.isEmpty() || stop
+                ? ""
+                : " The files were copied while in use, so a database needs the dump that the backup's command wrote: see docs/guides/backups.md.";
     }
 
     /** Returns shell code that exports what restic needs, and the topology's name as {@code SKEP_TOPOLOGY}. */

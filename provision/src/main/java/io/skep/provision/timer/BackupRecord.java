@@ -6,8 +6,10 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,54 +17,93 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a host has recorded about the backups of a volume. It is no part of the observed state, which would make saved plans stale.
+ * What a host has recorded about the backups of a volume, or about its drills. It is no part of the observed state, which would make
+ * saved plans stale.
  *
- * @param lastGood when the last successful backup began
- * @param failure why the last backup failed, if it did
+ * @param lastGood when the last successful run began
+ * @param lastEmpty when a backup last found no files, unless a good one has followed
+ * @param failure why the last run failed, if it did
+ * @param outdated whether the script is that of skep 0.3.0, which counts every snapshot as good
  */
 public record BackupRecord(
         Optional<Instant> installed,
         Optional<Instant> lastGood,
+        Optional<Instant> lastEmpty,
         Optional<Instant> runningSince,
-        Optional<String> failure) {
+        Optional<String> failure,
+        boolean outdated) {
 
     private static final Duration TOLERANCE = Duration.ofHours(1);
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
+    private static final String OUTDATED_LINE = "try backup --host \"$topology\" --tag \"$name\" _data";
 
     private static final String READ = """
             run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1
             value() { readlink "$run/$1" || readlink "$state/$1"; }
             date -r "/etc/skep/timers/$1" '+installed %s' 2> /dev/null
+            if grep -qsxF "$2" "/etc/skep/timers/$1"; then echo 'outdated script'; fi
             if started=$(readlink "$run/started") && [ -d "/proc/${started% *}" ]; then echo "running ${started#* }"
             elif value started > /dev/null; then echo 'failure it was interrupted'
             fi
-            for each in good failure; do if text=$(value $each); then printf '%s %s\\n' $each "$text"; fi; done
+            for each in good empty failure; do if text=$(value $each); then printf '%s %s\\n' $each "$text"; fi; done
             """;
 
-    private static final String SEED = "set -eu; run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1\n"
-            + BackupScript.RECORD
-            + "mkdir -p \"$run\" \"$state\"; if [ $# -gt 1 ]; then record good \"$2\"; else erase good; fi\n";
+    /** The arguments after the timer and the volume are SERIES=TIME. Prints the volume's own series. */
+    private static final String SEED =
+            "set -eu; run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1\n" + BackupScript.RECORDS + """
+            mkdir -p "$run" "$state"
+            good=
+            if [ $# -gt 2 ]; then
+              root=$(DOCKER_HOST=unix:///var/run/docker.sock timeout 60 docker info --format '{{.DockerRootDir}}')
+              series=$(readlink "$root/volumes/$2/skep-series") || series=
+              for each; do case $each in "$series="*) good=${each#*=} ;; esac; done
+              echo "$series"
+            fi
+            if [ -n "$good" ]; then record good "$good"; else erase good; rm -f "$run-drill/good" "$state-drill/good"; fi
+            """;
 
+    /** Reads the record of a volume's backups. */
     public static BackupRecord read(ReadContext context, Address host, String volume)
             throws RemoteException, InterruptedException {
-        CommandResult result = context.connectReadOnly(host).query(readCommand(volume));
-        return parse(TimerCommands.output(result, host, "read"));
+        return readTimer(context, host, BackupScript.timerOf(volume));
     }
 
-    static Command readCommand(String volume) {
-        return Command.readOnly("sh", "-c", READ, "sh", BackupScript.timerOf(volume));
+    public static BackupRecord readDrills(ReadContext context, Address host, String volume)
+            throws RemoteException, InterruptedException {
+        return readTimer(context, host, BackupScript.drillTimerOf(volume));
     }
 
-    static Command seedCommand(String volume, Optional<Instant> lastGood) {
+    private static BackupRecord readTimer(ReadContext context, Address host, String timer)
+            throws RemoteException, InterruptedException {
+        return parse(TimerCommands.output(context.connectReadOnly(host).query(readCommand(timer)), host, "read"));
+    }
+
+    static Command readCommand(String timer) {
+        return Command.readOnly("sh", "-c", READ, "sh", timer, OUTDATED_LINE);
+    }
+
+    /** Makes the newest good snapshot of the volume's own series the last good backup. The list has the oldest first. */
+    static Command seedCommand(String volume, List<Snapshot> snapshots) {
         return Command.mutating(Stream.concat(
-                        Stream.of("sh", "-c", SEED, "sh", BackupScript.timerOf(volume)),
-                        lastGood.map(time -> Long.toString(time.getEpochSecond())).stream())
+                        Stream.of("sh", "-c", SEED, "sh", BackupScript.timerOf(volume), volume),
+                        snapshots.reversed().stream()
+                                .filter(Snapshot::isGood)
+                                .collect(Collectors.toMap(Snapshot::series, Snapshot::time, (newer, _) -> newer))
+                                .entrySet()
+                                .stream()
+                                .map(newest -> newest.getKey() + "="
+                                        + newest.getValue().getEpochSecond()))
                 .toArray(String[]::new));
     }
 
     static BackupRecord parse(String text) {
         return new BackupRecord(
-                time(text, "installed"), time(text, "good"), time(text, "running"), value(text, "failure"));
+                time(text, "installed"),
+                time(text, "good"),
+                time(text, "empty"),
+                time(text, "running"),
+                value(text, "failure"),
+                value(text, "outdated").isPresent());
     }
 
     private static Optional<String> value(String text, String name) {
@@ -78,9 +119,11 @@ public record BackupRecord(
                 .map(digits -> Instant.ofEpochSecond(Long.parseLong(digits)));
     }
 
-    /** Returns the time of the backup that is more than an hour late. A running one excuses that for a day. */
+    /** Returns the time of the run that is more than an hour late. A running one excuses that for a day. */
     public Optional<Instant> missed(Cron schedule, Instant now) {
-        return lastGood.or(() -> installed)
+        return Stream.concat(lastGood.stream(), lastEmpty.stream())
+                .max(Comparator.naturalOrder())
+                .or(() -> installed)
                 .map(schedule::next)
                 .filter(due -> now.isAfter(due.plus(TOLERANCE)))
                 .filter(_ -> runningSince
@@ -90,22 +133,26 @@ public record BackupRecord(
 
     /** On a simulated host, the records are files. Its timers never elapse, so it does not say when they were installed. */
     static Optional<CommandResult> simulate(Command command, String volume, SortedMap<String, String> files) {
-        String state = TimerCommands.stateOf(BackupScript.timerOf(volume)) + "/";
-        List<String> records = List.of("good", "failure");
-        if (command.line().equals(readCommand(volume).line())) {
-            return Optional.of(new CommandResult(
-                    0,
-                    records.stream()
-                            .filter(name -> files.containsKey(state + name))
-                            .map(name -> name + " " + files.get(state + name) + "\n")
-                            .collect(Collectors.joining()),
-                    ""));
-        } else if (command.line().equals(RunBackup.command(volume).line())) {
-            records.forEach(name -> files.remove(state + name));
-            return Optional.of(new CommandResult(0, "a simulated host reaches no repository\n", ""));
+        List<String> records = List.of("good", "empty", "failure");
+        for (String timer : List.of(BackupScript.timerOf(volume), BackupScript.drillTimerOf(volume))) {
+            String state = TimerCommands.stateOf(timer) + "/";
+            if (command.line().equals(readCommand(timer).line())) {
+                boolean outdated =
+                        files.getOrDefault(TimerCommands.DIRECTORY + timer, "").contains(OUTDATED_LINE);
+                return Optional.of(new CommandResult(
+                        0,
+                        records.stream()
+                                .filter(name -> files.containsKey(state + name))
+                                .map(name -> name + " " + files.get(state + name) + "\n")
+                                .collect(Collectors.joining("", outdated ? "outdated script\n" : "", "")),
+                        ""));
+            } else if (command.line().equals(RunBackup.command(timer).line())) {
+                records.forEach(name -> files.remove(state + name));
+                return Optional.of(new CommandResult(0, "a simulated host reaches no repository\n", ""));
+            }
         }
         return Optional.of(new CommandResult(0, "", ""))
-                .filter(_ -> command.line()
-                        .equals(seedCommand(volume, Optional.empty()).line()));
+                .filter(_ ->
+                        command.line().startsWith(seedCommand(volume, List.of()).line()));
     }
 }

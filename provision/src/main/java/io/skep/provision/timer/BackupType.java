@@ -2,7 +2,9 @@ package io.skep.provision.timer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
@@ -13,6 +15,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.OpaqueValues;
@@ -29,10 +32,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The {@code backup} resource type. {@code backup.x} is the timer that backs up {@code volume.x}, and its credentials. */
-public final class BackupType extends TimerType {
+public final class BackupType extends TimerType implements Diffing {
+
+    /** What restic lists on a simulated host, whatever the repository and the volume. */
+    public static final String SIMULATED_SNAPSHOTS = "/var/lib/skep/snapshots.json";
 
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
-    private static final Pattern TIMER = Pattern.compile("[ /]" + BackupScript.timerOf("([\\w.-]+)") + "(?: |$)");
+    private static final Pattern TIMER =
+            Pattern.compile("[ /]" + BackupScript.timerOf("([\\w.-]+)") + "(?:-drill)?(?: |$)");
 
     @Override
     public String kind() {
@@ -62,7 +69,24 @@ public final class BackupType extends TimerType {
 
     @Override
     List<TimerScript> scripts(Entries spec) {
-        return List.of(BackupScript.of(BackupSpec.of(spec)));
+        return BackupScript.of(BackupSpec.of(spec));
+    }
+
+    @Override
+    boolean isOfEarlierRelease(ReadContext context, Entries spec, Address host)
+            throws RemoteException, InterruptedException {
+        return BackupRecord.read(context, host, BackupSpec.of(spec).volume()).outdated();
+    }
+
+    /** The last good backup of a volume is none of its successor's. */
+    @Override
+    public List<Difference> inducedDifferences(Entries desired, Change dependency) {
+        String volume = BackupSpec.of(desired).volume();
+        return dependency instanceof Change.Replace replace
+                        && replace.address().is(Kinds.VOLUME)
+                        && replace.after().get("name").equals(Values.text(volume))
+                ? List.of(new Difference(Kinds.VOLUME, Values.text(volume), Values.text(volume + " (replaced)"), false))
+                : List.of();
     }
 
     /** A former host that is lost, or has another address now, must not keep the backups from their new one. */
@@ -141,8 +165,8 @@ public final class BackupType extends TimerType {
 
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
-        if (command.line().startsWith(Command.quoteAll(List.of("sh", "-c", OpenRepository.SCRIPT)))) {
-            return Optional.of(new CommandResult(0, "[]\n", ""));
+        if (BackupRepository.matches(command)) {
+            return Optional.of(new CommandResult(0, files.getOrDefault(SIMULATED_SNAPSHOTS, "[]"), ""));
         }
         Matcher timer = TIMER.matcher(command.line());
         return timer.find()
@@ -154,10 +178,16 @@ public final class BackupType extends TimerType {
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
-                "open-repository", OpenRepository.class,
-                "install-backup-timer", InstallBackupTimer.class,
-                "remove-backup-timer", RemoveBackupTimer.class,
-                "run-backup", RunBackup.class);
+                "open-repository",
+                OpenRepository.class,
+                "install-backup-timer",
+                InstallBackupTimer.class,
+                "remove-backup-timer",
+                RemoveBackupTimer.class,
+                "run-backup",
+                RunBackup.class,
+                "run-drill",
+                RunDrill.class);
     }
 
     record InstallBackupTimer(Address address, Address target, Entries spec) implements Step {

@@ -16,9 +16,8 @@ import java.time.Duration;
  */
 public record RunBackup(Address address, Address target, String volume, String stamp) implements Step {
 
-    static Command command(String volume) {
-        return Command.mutating("sh", TimerCommands.DIRECTORY + BackupScript.timerOf(volume), "now")
-                .withTimeout(Duration.ofDays(7));
+    static Command command(String timer) {
+        return Command.mutating("sh", TimerCommands.DIRECTORY + timer, "now").withTimeout(Duration.ofDays(7));
     }
 
     @Override
@@ -33,14 +32,19 @@ public record RunBackup(Address address, Address target, String volume, String s
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        CommandResult result = context.connect(target).runDetached(context.stepId(), command(volume), line -> {
+        return runTimer(context, target, BackupScript.timerOf(volume), "the backup of volume " + volume);
+    }
+
+    static Entries runTimer(ApplyContext context, Address target, String timer, String subject)
+            throws RemoteException, InterruptedException {
+        CommandResult result = context.connect(target).runDetached(context.stepId(), command(timer), line -> {
             if (!line.isBlank()) {
                 context.progress(line);
             }
         });
         if (!result.isSuccess()) {
             throw new RemoteException(
-                    "the backup of volume " + volume + " failed on " + target.label() + ": "
+                    subject + " failed on " + target.label() + ": "
                             + result.stdout().lines().reduce("", (_, later) -> later),
                     false);
         }

@@ -44,28 +44,6 @@ final class TimerFile {
             }
             """;
 
-    /** Nothing here needs free space on disk. Times from before the file was written do not count. */
-    private static final String START = """
-            mkdir -p "$run"
-            exec 9> "$run/lock"
-            now=$(date +%s) time=$now
-            if [ "${1:-}" = now ]; then
-              flock -n 9 || { echo 'the previous run has not ended' >&2; exit 1; }
-            else
-              flock -n 9 || exit 0
-              last=$({ date -r "$0" +%s; cat "$run/last" "$state/last" 2> /dev/null || :; } | sort -n | tail -n 1)
-              time=$((now - now % 60))
-              while :; do
-                [ $time -gt "$last" ] && [ $((now - time)) -lt $grace ] || exit 0
-                if is_due $time; then break; fi
-                time=$((time - 60))
-              done
-              echo $time > "$run/last"
-              cp "$run/last" "$state/last" || echo 'a reboot may repeat this run' >&2
-            fi
-            export deadline=$((time + grace))
-            """;
-
     private TimerFile() {}
 
     static String render(TimerScript script) {
@@ -88,8 +66,35 @@ final class TimerFile {
                                 Rootless.SAFE_TO_QUERY)
                 + isDue(cron)
                 + script.always()
-                + START
+                + start(script)
                 + script.code();
+    }
+
+    /** Nothing here needs free space on disk. Times from before the file was written do not count. */
+    private static String start(TimerScript script) {
+        return """
+            mkdir -p "$run"
+            exec 9> "$run/lock"
+            now=$(date +%%s) time=$now
+            if [ "${1:-}" = now ]; then
+              flock -n 9 || { %s; }
+            else
+              flock -n 9 || exit 0
+              last=$({ date -r "$0" +%%s; cat "$run/last" "$state/last" 2> /dev/null || :; } | sort -n | tail -n 1)
+              time=$((now - now %% 60))
+              while :; do
+                [ $time -gt "$last" ] && [ $((now - time)) -lt $grace ] || exit 0
+                if is_due $time; then break; fi
+                time=$((time - 60))
+              done
+              echo $time > "$run/last"
+              cp "$run/last" "$state/last" || echo 'a reboot may repeat this run' >&2
+            fi
+            export deadline=$((time + grace))
+            """.formatted(
+                        script.queues()
+                                ? "echo 'waiting for the previous run to end'; flock 9; now=$(date +%s)"
+                                : "echo 'the previous run has not ended' >&2; exit 1");
     }
 
     /** Returns the code that defines {@code is_due SECONDS}. */

@@ -52,6 +52,12 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     abstract List<TimerScript> scripts(Entries spec);
 
+    /** Returns whether a host has the scripts that an earlier release rendered, which stay until the resource changes. */
+    boolean isOfEarlierRelease(ReadContext context, Entries spec, Address host)
+            throws RemoteException, InterruptedException {
+        return false;
+    }
+
     private TimerCommands commands(Entries spec) {
         return new TimerCommands(group(spec));
     }
@@ -77,6 +83,9 @@ public abstract class TimerType extends OnHostType implements Pinning {
         Optional<Entries> applied = Stream.concat(target.stored().stream(), target.desired().stream())
                 .filter(spec -> TimerCommands.digestsOf(scripts(spec)).equals(installed.digests()))
                 .findFirst();
+        if (applied.isEmpty() && isOfEarlierRelease(context, target.spec(), host)) {
+            applied = target.stored();
+        }
         Value status = applied.isEmpty()
                 ? Values.text("scripts differ")
                 : installed.active() && installed.obstacle().isEmpty() ? ACTIVE : Values.text("inactive");

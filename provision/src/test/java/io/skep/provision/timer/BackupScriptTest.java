@@ -1,10 +1,17 @@
 package io.skep.provision.timer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.schedule.Snapshot.Quality;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.LocalShell;
@@ -36,33 +43,36 @@ class BackupScriptTest {
     void createHost() throws Exception {
         shell = new LocalShell(directory);
         shell.stub("sleep", "");
+        shell.stub("logger", "echo \"$@\" $(cat) >> " + directory + "/journal");
         shell.stub("docker", """
                 cd "$(dirname "$0")"
                 case "$*" in
                   info*) echo "$PWD/root" ;;
                   ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n' ;;
                   ps*) [ ! -e running ] || echo task1 ;;
+                  inspect*) cat mounts ;;
                   exec*) shift 2; cd root/volumes/db/_data; "$@" ;;
                   stop*) rm running; echo stop $(ls root/volumes/db) >> calls ;;
                   start*) echo "$@" $(ls root/volumes/db) >> calls ;;
                 esac""");
-        run("mkdir -p etc/skep/timers var/lib/skep/timers/volume-db.backup " + VOLUME + "/_data; touch running; cd "
-                + VOLUME + "; echo row > _data/table; ln -s 7 skep-copy");
+        run("mkdir -p etc/skep/timers var/lib/skep/timers/volume-db.backup " + VOLUME
+                + "/_data; touch running mounts; cd " + VOLUME + "; echo row > _data/table; ln -s 7 skep-copy");
     }
 
     @Test
     void backs_up_after_the_command_and_forgets_only_its_own_snapshots() throws Exception {
         BackupSpec spec = install(STOP.with("command", Values.texts(List.of("sh", "-c", "echo 'a $dump' > dump")))
                 .with("keep", Entries.NONE.with("last", Values.number(1))));
-        assertThat(open(spec).output()).isEqualTo("initialized\n");
+        assertThat(snapshots(spec)).isEmpty();
+        initialize(spec);
         restic("backup --host shop --tag other " + VOLUME + "/_data");
         restic("backup --host shop --tag db --time '2020-01-02 03:04:05' calls running");
 
         run(TIMER + " now");
 
-        String snapshots = open(spec).output();
-        assertThat(snapshots).containsOnlyOnce("short_id").doesNotContain("initialized");
-        assertThat(OpenRepository.newestIn(snapshots).orElseThrow())
+        List<Snapshot> snapshots = snapshots(spec).orElseThrow();
+        assertThat(snapshots).extracting(Snapshot::quality).containsExactly(Quality.GOOD);
+        assertThat(snapshots.getFirst().time())
                 .isAfterOrEqualTo(record().lastGood().orElseThrow());
         assertThat(record().failure()).isEmpty();
         restic("restore --tag db --target restored latest");
@@ -71,8 +81,87 @@ class BackupScriptTest {
         assertThat(restic("snapshots --no-lock")).contains("other");
         assertThat(run("cat calls").lines())
                 .containsExactly("stop skep-copy stopped", "start plain _data skep-copy stopped");
-        assertThat(open(BackupSpec.of(spec("other", Entries.NONE))))
-                .isEqualTo(new LocalShell.Result(1, "wrong password or no key found\n"));
+        assertThatThrownBy(() -> snapshots(BackupSpec.of(spec("other", Entries.NONE))))
+                .hasMessageEndingWith(": wrong password or no key found");
+    }
+
+    @Test
+    void no_incomplete_or_empty_snapshot_and_no_successor_pushes_out_a_good_one() throws Exception {
+        BackupSpec spec = install(Entries.NONE.with("keep", Entries.NONE.with("last", Values.number(1))));
+        initialize(spec);
+        restic("backup --host shop --tag db calls");
+        shell.stub("restic", "PATH=${PATH#*:} restic \"$@\" && { [ $1 != backup ] || exit 3; }");
+        assertThat(failure()).contains("the snapshot is incomplete");
+        run("rm restic " + VOLUME + "/_data/table");
+        assertThat(failure()).contains("the volume has lost all its files");
+        assertThat(record().lastGood()).isEmpty();
+
+        run("ln -s 8 " + VOLUME + "/skep-series; echo new > " + VOLUME + "/_data/table; " + TIMER + " now");
+
+        assertThat(snapshots(spec).orElseThrow())
+                .map(snapshot -> snapshot.quality() + " " + snapshot.series())
+                .containsExactly("GOOD ", "INCOMPLETE ", "EMPTY ", "GOOD 8");
+    }
+
+    @Test
+    void a_volume_that_never_had_files_is_no_failure_and_has_no_good_backup() throws Exception {
+        install(Entries.NONE);
+        stubRestic(":");
+
+        run("rm " + VOLUME + "/_data/table; mkdir " + VOLUME + "/_data/data; " + TIMER + " now");
+
+        assertThat(record().lastGood()).isEmpty();
+        assertThat(record().lastEmpty()).isPresent();
+    }
+
+    @Test
+    void files_in_a_volume_of_the_image_fail_the_backup_and_no_task_stops() throws Exception {
+        install(STOP);
+        stubRestic(":");
+        run("""
+                mkdir -p root/volumes/anonymous/_data; touch -d 2020-01-01 root/volumes/anonymous
+                touch root/volumes/anonymous/_data/rows
+                printf '%s\\n' 'own - /db/' 'volume db /db' 'volume anonymous /db/my data' > mounts""");
+        assertThat(failure()).contains("the snapshot is incomplete", "VOLUME /db/my data,");
+        assertThat(run("cat calls")).isEmpty();
+
+        run("sed -i '1i own - /db/my data/' mounts; " + TIMER + " now");
+        assertThat(run("cat calls")).startsWith("stop");
+    }
+
+    @Test
+    void a_snapshot_whose_tags_did_not_change_is_not_good() throws Exception {
+        install(Entries.NONE);
+        shell.stub("restic", "[ $1 != backup ] || echo snapshot 1a2b3c4d saved");
+
+        assertThat(failure()).isEqualTo("restic could not change the tags of snapshot 1a2b3c4d");
+        assertThat(record().lastGood()).isEmpty();
+    }
+
+    @Test
+    void nothing_is_forgotten_after_a_failed_drill() throws Exception {
+        install(Entries.NONE.with("keep", Entries.NONE.with("last", Values.number(1))));
+        stubRestic(":");
+        String drill = "var/lib/skep/timers/volume-db.backup-drill";
+
+        run("mkdir " + drill + "; ln -s failed " + drill + "/failure; " + TIMER + " now");
+        assertThat(directory.resolve("forgot")).doesNotExist();
+
+        run("rm -r " + drill + "; " + TIMER + " now");
+        assertThat(directory.resolve("forgot")).exists();
+    }
+
+    @Test
+    void a_backup_on_demand_waits_for_the_timer() throws Exception {
+        install(Entries.NONE);
+        stubRestic(":");
+        String lock = "run/skep-timers/volume-db.backup";
+
+        run("mkdir -p " + lock + "; exec 7> " + lock + "/lock; flock 7; " + TIMER
+                + " now 7>&- | { read -r line; echo $line > said; flock -u 7; cat; }");
+
+        assertThat(run("cat said")).isEqualTo("waiting for the previous run to end\n");
+        assertThat(record().lastGood()).isPresent();
     }
 
     @Test
@@ -84,18 +173,20 @@ class BackupScriptTest {
     }
 
     @Test
-    void a_repository_that_cannot_be_looked_at_is_not_initialized() throws Exception {
-        shell.stub("restic", "echo $1 >> calls; echo 'Fatal: unable to open config file: no such host' >&2; exit 1");
+    void a_repository_that_cannot_be_looked_at_does_not_count_as_absent() throws Exception {
+        shell.stub("restic", "echo 'Fatal: unable to open config file: no such host' >&2; exit 1");
 
-        assertThat(open(install(Entries.NONE)).output()).isEqualTo("unable to open config file: no such host\n");
-        assertThat(run("cat calls")).isEqualTo("snapshots\n");
+        assertThatThrownBy(() -> snapshots(install(Entries.NONE)))
+                .isInstanceOf(RemoteException.class)
+                .hasMessageEndingWith(": unable to open config file: no such host");
     }
 
     @Test
     void an_incomplete_copy_or_a_failed_command_is_not_backed_up() throws Exception {
         stubRestic("touch " + directory + "/backed-up");
-        install(Entries.NONE.with("command", Values.texts(List.of("sh", "-c", "exit 4"))));
-        assertThat(failure()).isEqualTo("the command exited with 4 in task1");
+        install(Entries.NONE.with("command", Values.texts(List.of("sh", "-c", "echo no such role >&2; exit 4"))));
+        assertThat(failure()).isEqualTo("the command in task1 exited with 4: no such role");
+        assertThat(run("cat journal")).startsWith("-t skep-volume-db.backup no such role");
         for (String change : List.of("ln -sfn 0", "rm")) {
             run(change + " " + VOLUME + "/skep-copy");
             assertThat(failure()).isEqualTo("this host has no complete copy of the volume");
@@ -111,7 +202,8 @@ class BackupScriptTest {
     @Test
     void a_failure_or_a_signal_returns_the_data_and_prunes_nothing() throws Exception {
         install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
-        run(BackupRecord.seedCommand("db", Optional.of(Instant.EPOCH)).line());
+        run(BackupRecord.seedCommand("db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "")))
+                .line());
         for (Map.Entry<String, String> fault : Map.of(
                         "exit 3",
                         "the snapshot is incomplete, because some files could not be read",
@@ -184,19 +276,37 @@ class BackupScriptTest {
         Files.writeString(Path.of(relocated(BackupScript.environmentOf("db"))), spec.exports("shop"));
         Files.writeString(
                 directory.resolve("etc/skep/timers/volume-db.backup"),
-                relocated(TimerFile.render(BackupScript.of(spec))));
+                relocated(TimerFile.render(BackupScript.of(spec).getFirst())));
         Files.writeString(directory.resolve("calls"), "");
         return spec;
     }
 
     private void stubRestic(String backup) throws IOException {
-        shell.stub("restic", "case $1 in backup) " + backup + " ;; forget) touch " + directory + "/forgot ;; esac");
+        shell.stub("restic", """
+                case $1 in
+                  backup) %2$s; echo snapshot 1a2b3c4d saved ;;
+                  tag) echo '5e6f7a8b  2020-01-02 03:04:05' >> %1$s/tagged ;;
+                  snapshots) cat %1$s/tagged 2> /dev/null || : ;;
+                  forget) touch %1$s/forgot ;;
+                esac""".formatted(directory, backup));
     }
 
-    private LocalShell.Result open(BackupSpec spec) throws Exception {
-        Command command = OpenRepository.command(spec, "shop");
+    private Optional<List<Snapshot>> snapshots(BackupSpec spec) throws Exception {
+        return repository(spec).snapshots(run(repository(spec).listCommand()));
+    }
+
+    private void initialize(BackupSpec spec) throws Exception {
+        repository(spec).requireSuccess(run(repository(spec).initCommand()));
+    }
+
+    private static BackupRepository repository(BackupSpec spec) {
+        return new BackupRepository(spec, "shop", Address.parse("host.a"));
+    }
+
+    private CommandResult run(Command command) throws Exception {
         Files.write(directory.resolve("input"), command.input().orElseThrow());
-        return shell.run(command.line() + " < input");
+        LocalShell.Result result = shell.run(command.line() + " < input 2> errors");
+        return new CommandResult(result.exit(), result.output(), Files.readString(directory.resolve("errors")));
     }
 
     private String restic(String arguments) throws Exception {
@@ -209,7 +319,8 @@ class BackupScriptTest {
     }
 
     private BackupRecord record() throws Exception {
-        return BackupRecord.parse(run(BackupRecord.readCommand("db").line()));
+        return BackupRecord.parse(
+                run(BackupRecord.readCommand(BackupScript.timerOf("db")).line()));
     }
 
     private String run(String script) throws Exception {

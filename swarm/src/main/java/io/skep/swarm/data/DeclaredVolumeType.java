@@ -16,6 +16,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -184,14 +185,31 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
 
     static boolean isRestored(PlanContext context, Address volume) {
         return (context.change(volume) instanceof Change.Update || context.change(volume) instanceof Change.Create)
-                && VolumeRoutes.isLost(context, volume)
-                && context.spec(volume.as(Kinds.BACKUP)).isPresent();
+                && context.spec(volume.as(Kinds.BACKUP)).isPresent()
+                && (VolumeRoutes.isLost(context, volume)
+                        || (maySucceedAnother(context, volume)
+                                && VolumeSurvey.of(context)
+                                        .newestSnapshot(volume)
+                                        .isPresent()));
+    }
+
+    /** Returns whether a plan creates a volume with backups, as in a rebuilt cluster, and the user has not asked for an empty one. */
+    private static boolean maySucceedAnother(PlanContext context, Address volume) {
+        return context.change(volume) instanceof Change.Create
+                && LocalVolumeSpec.before(context, volume).isEmpty()
+                && context.spec(volume.as(Kinds.BACKUP)).isPresent()
+                && !context.isReplacementRequested(volume);
     }
 
     private static List<Step> localSteps(Address volume, PlanContext context) {
         VolumeRoutes routes = new VolumeRoutes(context);
         if (!isRestored(context, volume)) {
-            return routes.steps(volume);
+            return routes.steps(volume).stream()
+                    .map(step -> step instanceof PlaceVolume place && maySucceedAnother(context, volume)
+                            ? place.unlessBackedUp(
+                                    context.spec(volume.as(Kinds.BACKUP)).orElseThrow())
+                            : step)
+                    .toList();
         }
         VolumeRoutes.Group group = routes.groupOf(volume);
         return List.of(new RestoreVolume(

@@ -3,8 +3,13 @@ package io.skep.swarm.data;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupRepository;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -12,13 +17,14 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
  * Makes a host the one that has a declared volume, and the volumes that share a service with it. Creates the volume, takes over
  * an existing one, moves it, or only opens its gate, as the hosts require when the step runs.
  *
- * @param spec the fields of {@link Fields}
+ * @param spec the fields of {@link Fields}, and the spec of the backups if their repository must have no good snapshot
  */
 public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
 
@@ -41,6 +47,11 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                         .with("from", Values.text(fields.from()))
                         .with("parked", Values.bool(fields.parked()))
                         .with("unawaited", Values.texts(fields.unawaited())));
+    }
+
+    /** Returns a step that creates no empty volume if the repository turns out to have the data of an earlier one. */
+    PlaceVolume unlessBackedUp(Entries backup) {
+        return new PlaceVolume(address, host, spec.with(Kinds.BACKUP, backup));
     }
 
     @Override
@@ -83,6 +94,9 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                 throw new RemoteException("no host has the data of volume " + entry.getValue() + " any more", false)
                         .advising(NextStep.skep("plan"));
             } else if (volume.equals(address)) {
+                if (spec.get(Kinds.BACKUP) instanceof Entries backup) {
+                    requireNoSnapshot(context, BackupSpec.of(context.resolve(backup)));
+                }
                 new VolumeGate(context, List.of(entry.getValue()), 0)
                         .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
             }
@@ -92,5 +106,20 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         }
         VolumeCopy copy = VolumeCopy.on(context, host, fields.volumes().getOrDefault(address.toString(), ""));
         return VolumeOutputs.toStored(context, copy, copy.read(context).generation());
+    }
+
+    private void requireNoSnapshot(ApplyContext context, BackupSpec backup)
+            throws RemoteException, InterruptedException {
+        Optional<Snapshot> newest =
+                BackupRepository.on(context, backup, host).snapshots(context).flatMap(Snapshot::newestGood);
+        if (newest.isPresent()) {
+            throw new RemoteException(
+                            "volume " + backup.volume() + " was not created empty, because its repository has "
+                                    + newest.get().describe(context.now()),
+                            false)
+                    .advising(NextStep.manual(
+                            "The next plan offers to restore that snapshot. To start with an empty volume"
+                                    + " instead, add -replace=" + Command.quote(address.toString()) + "."));
+        }
     }
 }

@@ -6,9 +6,12 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +43,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
 
     @Override
     public String title() {
-        return "Restore " + (snapshot.equals(Snapshot.LATEST) ? "the newest snapshot" : "snapshot " + snapshot)
+        return "Restore " + (snapshot.equals(Snapshot.LATEST) ? "the newest good snapshot" : "snapshot " + snapshot)
                 + " of volume " + BackupSpec.of(backup).volume() + (isDrill() ? " as " + purpose : "") + " on "
                 + host.label();
     }
@@ -83,11 +86,18 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                         location.generation(),
                         VolumeOutputs.of(context.outputs(address)).generation()));
         gate.requireNoOtherUsers(copy, copy.measure(context));
-        download(context, copy);
-        gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
-                .distinct()
-                .toList());
-        copy.run(context, "commit", gate.nextGeneration());
+        Snapshot restored = download(context, copy);
+        try {
+            gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
+                    .distinct()
+                    .toList());
+            copy.run(context, "commit", gate.nextGeneration(), restored.series());
+        } catch (RemoteException | InterruptedException failure) {
+            if (location.isActive()) {
+                reopen(context, gate, copy, location.newest().orElseThrow());
+            }
+            throw failure;
+        }
         gate.label(Optional.of(host), List.of(copy.name()));
         VolumeMove.retire(context, location, host);
         gate.await(
@@ -101,17 +111,42 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         return Values.textsOf(backup, UNAWAITED);
     }
 
-    private void download(ApplyContext context, VolumeCopy copy) throws RemoteException, InterruptedException {
+    /** Lets the services run again, on the data that they had unless the snapshot has already taken its place. */
+    private static void reopen(ApplyContext context, VolumeGate gate, VolumeCopy copy, VolumeCopy former)
+            throws InterruptedException {
+        try {
+            copy.run(context, "close");
+            gate.open(List.of(former));
+            context.progress("note: the services of " + former + " can run again");
+        } catch (RemoteException e) {
+            context.progress(
+                    "warning: the services of " + former + " stay down until the next apply: " + ErrorText.of(e));
+        }
+    }
+
+    private Snapshot download(ApplyContext context, VolumeCopy copy) throws RemoteException, InterruptedException {
         BackupSpec spec = BackupSpec.of(context.resolve(backup));
+        NextStep list = NextStep.skep("volume", "snapshots", spec.volume());
+        List<Snapshot> snapshots =
+                BackupRepository.on(context, spec, host).snapshots(context).orElse(List.of());
+        Snapshot chosen = Snapshot.select(snapshots, snapshot)
+                .orElseThrow(() -> new RemoteException(
+                                host.label() + " finds no "
+                                        + (snapshot.equals(Snapshot.LATEST) ? "good snapshot" : "snapshot " + snapshot)
+                                        + " of volume " + spec.volume(),
+                                false)
+                        .advising(list));
         byte[] exports = spec.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8);
         try {
-            copy.run(
-                    context,
-                    copy.command("restore", List.of(spec.volume(), snapshot)).withInput(exports),
-                    _ -> {});
+            copy.run(context, copy.command("restore", List.of(chosen.id())).withInput(exports), _ -> {});
         } catch (RemoteException failure) {
             copy.run(context, "close");
-            throw failure.advising(NextStep.skep("volume", "snapshots", spec.volume()));
+            throw failure.advising(
+                    String.valueOf(failure.getMessage()).contains("security.selinux")
+                            ? NextStep.manual(
+                                    "restic 0.17 cannot restore this snapshot under SELinux. Install 0.18 or later.")
+                            : list);
         }
+        return chosen;
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Answers the actions of {@code volume.sh} as a simulated host. A volume's data is the one file {@link #dataFile}, which no task
- * writes. A restic repository is not simulated, so it has no snapshots.
+ * writes. A restic repository is not simulated, so nothing can be restored.
  *
  * @param files the host's files
  * @param peers returns the files of the host at an address, if it can be reached
@@ -98,9 +98,6 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
             case "erase" -> {
                 files.write(incoming, Optional.empty());
                 files.read(marker(name)).ifPresent(_ -> remove(name));
-            }
-            case "snapshots" -> {
-                return "[]";
             }
             case "key", "flush", "stop" -> {}
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);

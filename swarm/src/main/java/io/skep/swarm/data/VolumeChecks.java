@@ -4,7 +4,6 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
@@ -114,6 +113,7 @@ public final class VolumeChecks implements PlanCheck {
         boolean changes = !(context.change(volume) instanceof Change.NoOp);
         if (observed.isEmpty() || observed.get().status() == Status.UNDECLARED) {
             checkOtherHosts(context, volume, after, observed.isPresent(), found);
+            RestoreDiagnostics.ofNewVolume(context, volume, after.name()).ifPresent(found::add);
             return;
         }
         LocalVolumeSpec before = observed.get();
@@ -126,7 +126,7 @@ public final class VolumeChecks implements PlanCheck {
                     "Set name = \"" + before.name() + "\" in its block."));
         } else if (VolumeRoutes.isLost(context, volume)) {
             if (changes) {
-                found.add(describeLoss(context, volume));
+                found.add(RestoreDiagnostics.ofLostVolume(context, volume));
             }
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && before.status() == Status.UNREACHABLE) {
             found.add(error(
@@ -166,32 +166,6 @@ public final class VolumeChecks implements PlanCheck {
                                 + " and remove it with `docker volume rm`."));
             }
         });
-    }
-
-    private static Diagnostic describeLoss(PlanContext context, Address volume) {
-        VolumeSurvey survey = VolumeSurvey.of(context);
-        String loss = "No host has the data of " + context.describe(volume) + " any more";
-        boolean hasBackups = context.spec(volume.as(Kinds.BACKUP)).isPresent();
-        if (!hasBackups || List.of().equals(survey.snapshots().get(volume))) {
-            return Diagnostic.error(
-                            "Volume is lost",
-                            loss
-                                    + (hasBackups
-                                            ? ", and its repository has no snapshot of it."
-                                            : ", and it has no backup block."))
-                    .with(
-                            NextStep.manual("Unless the host can be brought back, start with an empty volume."),
-                            NextStep.skep("apply", "-replace=" + volume));
-        }
-        String snapshot = survey.newestSnapshot(volume)
-                .map(newest -> newest.describe(survey.time()))
-                .orElseGet(() -> "the newest snapshot, whose age is not known ("
-                        + survey.failures().getOrDefault(volume, "the repository was not read") + ")");
-        return Diagnostic.warning(
-                        "Volume is restored from a backup",
-                        loss + ". This plan restores " + snapshot + ". Later writes are lost.")
-                .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
-                        + ".");
     }
 
     private static void checkRoute(

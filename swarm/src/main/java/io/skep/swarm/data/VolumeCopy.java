@@ -5,18 +5,14 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.HostEngines;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +30,7 @@ public record VolumeCopy(Address host, String root, String name) {
     /** The shell's name, by which a process list and a simulated host recognize the script. */
     static final String MARKER = "skep-volume";
 
-    private static final String SCRIPT = script();
+    private static final String SCRIPT = Scripts.load(VolumeCopy.class, "volume.sh");
     private static final Duration COPY_TIMEOUT = Duration.ofDays(7);
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 
@@ -67,6 +63,11 @@ public record VolumeCopy(Address host, String root, String name) {
         /** Returns the generation of the host's complete copy, or 0 if it has none. A later copy has a higher one. */
         public long generation() {
             return number("generation");
+        }
+
+        /** Returns the series of the volume's snapshots, or an empty string if skep 0.3.0 created the volume. */
+        String series() {
+            return String.join("", all("series"));
         }
 
         /** Returns the bytes that the volume takes, if it was measured. */
@@ -111,18 +112,16 @@ public record VolumeCopy(Address host, String root, String name) {
     }
 
     Answer read(ReadContext context) throws RemoteException, InterruptedException {
-        return Answer.of(query(context, "read", "").lines());
+        return Answer.of(query(context, "read").lines());
     }
 
     /** Also reads the sizes, which takes a while if there are many files. */
     public Answer measure(ReadContext context) throws RemoteException, InterruptedException {
-        return Answer.of(query(context, "measure", "").lines());
+        return Answer.of(query(context, "measure").lines());
     }
 
-    String query(ReadContext context, String action, String input, String... arguments)
-            throws RemoteException, InterruptedException {
-        Command command =
-                Command.readOnly(words(action, List.of(arguments))).withInput(input.getBytes(StandardCharsets.UTF_8));
+    private String query(ReadContext context, String action) throws RemoteException, InterruptedException {
+        Command command = Command.readOnly(words(action, List.of()));
         CommandResult result = context.connectReadOnly(host).query(command.withTimeout(READ_TIMEOUT));
         requireSuccess(result.exitCode(), result.stderr().lines().toList());
         return result.stdout();
@@ -178,14 +177,6 @@ public record VolumeCopy(Address host, String root, String name) {
             String reason = String.join("; ", messages.subList(Math.max(0, messages.size() - 3), messages.size()));
             throw new RemoteException(
                     this + ": " + (reason.isBlank() ? "a command exited with " + status : reason), false);
-        }
-    }
-
-    private static String script() {
-        try (InputStream in = Objects.requireNonNull(VolumeCopy.class.getResourceAsStream("volume.sh"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^ *(#.*\n)?", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

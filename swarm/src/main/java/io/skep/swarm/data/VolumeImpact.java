@@ -54,7 +54,7 @@ public record VolumeImpact(
             if (DeclaredVolumeType.isRestored(context, volume)) {
                 String snapshot = survey.newestSnapshot(volume)
                         .map(newest -> newest.describe(survey.time()))
-                        .orElse("the newest snapshot");
+                        .orElse("the newest good snapshot");
                 impacts.add(new VolumeImpact(
                                 volume.toString(),
                                 List.of(spec.hostAddress().toString()),

@@ -120,8 +120,8 @@ final class VolumeMove {
             for (VolumeTransfer transfer : transfers) {
                 transfer.copyRest();
             }
-            for (VolumeCopy target : targets()) {
-                target.run(context, "commit", gate.nextGeneration());
+            for (VolumeTransfer transfer : transfers) {
+                transfer.commit(gate.nextGeneration());
             }
         } catch (RemoteException | InterruptedException failure) {
             returnToSources(mayRunAtSource);

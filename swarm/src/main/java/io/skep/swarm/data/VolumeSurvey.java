@@ -10,6 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.volume.LocalVolumeSpec;
@@ -28,8 +29,8 @@ import java.util.TreeMap;
  * What a plan needs to know about the declared volumes that it changes.
  *
  * @param hosts what each host that responded has under a volume's name, by that name
- * @param snapshots the snapshots of each lost volume whose repository could be read, oldest first
- * @param failures why the repository of a lost volume could not be read
+ * @param snapshots the snapshots of each lost or new volume whose repository could be read, oldest first
+ * @param failures why the repository of such a volume could not be read
  */
 record VolumeSurvey(
         Map<String, SortedMap<Address, VolumeCopy.Answer>> hosts,
@@ -87,11 +88,11 @@ record VolumeSurvey(
             throws InterruptedException {
         Entries backup = backups.get(volume.as(Kinds.BACKUP));
         if (backup != null
-                && context.observed(volume) instanceof Observed.Present present
-                && Set.of(Status.LOST, Status.UNREACHABLE)
-                        .contains(LocalVolumeSpec.of(present.values()).status())) {
+                && !(context.observed(volume) instanceof Observed.Present present
+                        && Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED)
+                                .contains(LocalVolumeSpec.of(present.values()).status()))) {
             try {
-                snapshots.put(volume, Snapshot.list(context, BackupSpec.of(backup)));
+                snapshots.put(volume, VolumeSnapshots.list(context, BackupSpec.of(backup)));
             } catch (RemoteException e) {
                 failures.put(volume, ErrorText.of(e));
             }
@@ -106,7 +107,8 @@ record VolumeSurvey(
         return Optional.ofNullable(of(name).get(host));
     }
 
+    /** Returns the newest good snapshot. */
     Optional<Snapshot> newestSnapshot(Address volume) {
-        return snapshots.getOrDefault(volume, List.of()).stream().reduce((_, later) -> later);
+        return Snapshot.newestGood(snapshots.getOrDefault(volume, List.of()));
     }
 }

@@ -57,6 +57,11 @@ final class VolumeTransfer {
         return target;
     }
 
+    /** Makes the new copy a complete one, which continues the source's series of snapshots. */
+    void commit(long generation) throws RemoteException, InterruptedException {
+        target.run(context, "commit", generation, measured.series());
+    }
+
     /** Copies what it can while the services run. */
     void copyAhead() throws RemoteException, InterruptedException {
         VolumeCopy.Answer space = target.measure(context);

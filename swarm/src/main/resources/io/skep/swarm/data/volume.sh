@@ -4,6 +4,7 @@
 #
 # A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
+# The link skep-series names the series of the data's snapshots: the generation of its first copy.
 set -euf
 IFS='
 '
@@ -49,7 +50,7 @@ rename() {
 }
 
 retire() {
-    [ -n "$(generation "$volume")" ] || has_data || return 0
+    [ -n "$(generation "$volume")" ] || has_data || { rm -f "$volume/skep-series"; return; }
     old=$name.old-$(date -u +%Y%m%d-%H%M%S)
     while [ -e "$root/$old" ]; do sleep 1; old=$name.old-$(date -u +%Y%m%d-%H%M%S); done
     rename "$name" "$old"
@@ -74,7 +75,7 @@ begin() {
 settle() {
     if [ "$(generation "$volume")" = 0 ]; then
         find "$volume/_data" -mindepth 1 -maxdepth 1 -exec rm -rf {} +
-        rm "$volume/skep-copy"
+        rm -f "$volume/skep-series" "$volume/skep-copy"
         unregister "$name"
     fi
     if [ -n "$(generation "$incoming")" ]; then
@@ -139,12 +140,6 @@ report() {
     say_each log "$(head -n 5 "$run/log")"
 }
 
-# The repository's settings arrive on standard input, so that no process list shows them.
-open_repository() {
-    command -v restic > /dev/null || die 'restic is not installed'
-    eval "$(cat)"
-}
-
 case $action in
 read | measure)
     say_each generation "$(generation "$volume"; generation "$incoming")"
@@ -155,6 +150,7 @@ read | measure)
     fi
     if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
     [ "$action" = measure ] || exit 0
+    say_each series "$(readlink "$volume/skep-series")"
     say size "$(bytes "$volume")"
     say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
     say_each user "$(containers --format '{{.Names}} {{.Label "com.docker.swarm.service.name"}}')"
@@ -163,6 +159,7 @@ read | measure)
 mark) # GENERATION
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
+    [ -n "$(generation "$volume")" ] || ln -sfn "$1" "$volume/skep-series"
     mark "$volume" "$1" ;;
 key)
     begin; close
@@ -213,9 +210,10 @@ stop) # SECONDS. The swarm stops the tasks, unless their node is paused.
     [ -z "$running" ] || docker stop $running > /dev/null
     running=$(containers --format '{{.Names}}' | head -n 1)
     [ -z "$running" ] || die "the container $running still uses the volume" ;;
-commit) # GENERATION
+commit) # GENERATION SERIES
     begin
     rm -f "$run/serve"
+    [ -z "$2" ] || ln -sfn "$2" "$incoming/skep-series"
     flush
     mark "$incoming" "$1"
     settle
@@ -228,16 +226,16 @@ retire) begin; retire ;;
 erase)
     begin; discard; close
     [ -z "$(generation "$volume")" ] || { mark "$volume" 0; settle; } ;;
-snapshots) # TAG
-    open_repository
-    timeout 60 restic snapshots --json --no-lock --no-cache --host "$SKEP_TOPOLOGY" --tag "$1" ;;
-restore) # TAG SNAPSHOT
-    open_repository; begin; discard
+restore) # SNAPSHOT. The repository's settings arrive on standard input, so that no process list shows them.
+    command -v restic > /dev/null || die 'restic is not installed'
+    eval "$(cat)"
+    begin; discard
     docker volume create $(labels "$name") "$name.incoming" > /dev/null
     rmdir "$incoming/_data"
-    restic restore --verify $(restic restore --help | grep -o -e --sparse | head -n 1) --host "$SKEP_TOPOLOGY" --tag "$1" \
-        --target "$incoming" "$2" >&2
-    [ -d "$incoming/_data" ] || die "the snapshot $2 is not a backup of a volume" ;;
+    # A lock may be that of a host that is lost. If a prune does run, it can only make this fail. Each host sets its own SELinux labels.
+    restic restore --no-lock --verify --target "$incoming" "$1" \
+        $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') >&2
+    [ -d "$incoming/_data" ] || die "the snapshot $1 is not a backup of a volume" ;;
 publish) begin; flush; rename "$name.incoming" "$name" ;;
 *) die "there is no action $action" ;;
 esac

@@ -4,6 +4,7 @@ import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ClusterReading;
 import io.skep.cli.health.Problem;
+import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
@@ -221,23 +222,33 @@ public final class StatusMetrics {
                 volume.name(),
                 "host",
                 volume.host().label());
-        if (volume.record().isPresent()) {
+        volume.backups().ifPresent(timer -> addTimer("backup", timer, labels));
+        volume.drills().ifPresent(timer -> addTimer("drill", timer, labels));
+    }
+
+    private void addTimer(String action, TimerHealth timer, String[] labels) {
+        String prefix = "skep_" + action;
+        if (timer.record().isPresent()) {
             text.flag(
-                    "skep_backup_failed",
-                    "Whether the volume's last backup failed.",
-                    volume.backupFailure().isPresent(),
+                    prefix + "_failed",
+                    "Whether the volume's last " + action + " failed.",
+                    timer.failure().isPresent(),
                     labels);
             text.flag(
-                    "skep_backup_late",
-                    "Whether a backup is more than an hour late.",
-                    volume.missed().isPresent(),
+                    prefix + "_late",
+                    "Whether a " + action + " is more than an hour late.",
+                    timer.missed().isPresent(),
                     labels);
-            text.flag("skep_backup_running", "Whether a backup is under way.", volume.isBackingUp(), labels);
+            text.flag(
+                    prefix + "_running",
+                    "Whether a " + action + " is under way.",
+                    timer.runningSince().isPresent(),
+                    labels);
         }
-        volume.lastBackup()
+        timer.lastGood()
                 .ifPresent(time -> text.gauge(
-                        "skep_backup_last_success_timestamp_seconds",
-                        "When the last good backup began.",
+                        prefix + "_last_success_timestamp_seconds",
+                        "When the last good " + action + " began.",
                         time.getEpochSecond(),
                         labels));
     }

@@ -1,19 +1,21 @@
 package io.skep.cli.view;
 
+import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.volume.VolumeUsage;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
-import io.skep.provision.timer.BackupRecord;
-import io.skep.swarm.data.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,23 +24,20 @@ public record VolumesView(Instant now) {
 
     /** Returns the table of {@code skep status} after an empty line, if there are volumes. */
     String status(List<VolumeHealth> volumes) {
-        Table table = new Table("VOLUME", "HOST", "STATUS", "LAST GOOD BACKUP");
-        volumes.forEach(
-                volume -> table.addRow(volume.name(), volume.host().label(), volume.statusWord(), backup(volume)));
+        Table table = table(volumes, List.of(), _ -> List.of());
         return table.isEmpty() ? "" : "\n" + table.render();
     }
 
     public String list(List<VolumeUsage> volumes) {
-        Table table = new Table("VOLUME", "HOST", "STATUS", "SIZE", "LAST GOOD BACKUP");
+        Map<VolumeHealth, String> sizes = new HashMap<>();
+        volumes.forEach(usage ->
+                sizes.put(usage.volume(), usage.bytes().map(Wording::bytes).orElse("unknown")));
+        Table table = table(
+                volumes.stream().map(VolumeUsage::volume).toList(),
+                List.of("SIZE"),
+                volume -> List.of(sizes.getOrDefault(volume, "")));
         Table old = new Table("OLD COPY", "HOST", "SIZE");
         for (VolumeUsage usage : volumes) {
-            VolumeHealth volume = usage.volume();
-            table.addRow(
-                    volume.name(),
-                    volume.host().label(),
-                    volume.statusWord(),
-                    usage.bytes().map(Wording::bytes).orElse("unknown"),
-                    backup(volume));
             usage.oldCopies()
                     .forEach(copy -> old.addRow(copy.name(), copy.host().label(), Wording.bytes(copy.bytes())));
         }
@@ -57,16 +56,41 @@ public record VolumesView(Instant now) {
                         .stripTrailing();
     }
 
-    private String backup(VolumeHealth volume) {
-        if (volume.record().isEmpty()) {
-            return volume.schedule().isEmpty() ? "no backups" : "unknown";
+    /** Has a column for drills only if a volume has one. */
+    private Table table(List<VolumeHealth> volumes, List<String> titles, Function<VolumeHealth, List<String>> cells) {
+        int timers = volumes.stream().anyMatch(volume -> volume.drills().isPresent()) ? 2 : 1;
+        Table table = new Table(row(
+                List.of("VOLUME", "HOST", "STATUS"),
+                titles,
+                Stream.of("LAST GOOD BACKUP", "LAST PROVEN RESTORE").limit(timers)));
+        for (VolumeHealth volume : volumes) {
+            table.addRow(row(
+                    List.of(volume.name(), volume.host().label(), volume.statusWord()),
+                    cells.apply(volume),
+                    Stream.of(
+                                    volume.backups().map(this::describe).orElse("no backups"),
+                                    volume.drills().map(this::describe).orElse("no drill"))
+                            .limit(timers)));
         }
-        return volume.lastBackup().map(time -> age(time) + " ago").orElse("none yet")
-                + (volume.isBackingUp()
-                        ? " (one is running)"
-                        : volume.backupFailure().isPresent()
-                                ? " (the last one failed)"
-                                : volume.missed().isPresent() ? " (late)" : "");
+        return table;
+    }
+
+    private static String[] row(List<String> first, List<String> middle, Stream<String> last) {
+        return Stream.of(first, middle, last.toList()).flatMap(List::stream).toArray(String[]::new);
+    }
+
+    private String describe(TimerHealth timer) {
+        String last = timer.lastGood().map(time -> age(time) + " ago").orElse("none yet");
+        if (timer.record().isEmpty()) {
+            return "unknown";
+        } else if (timer.runningSince().isPresent()) {
+            return last + " (one is running)";
+        } else if (timer.failure().isPresent()) {
+            return last + " (the last one failed)";
+        } else if (timer.missed().isPresent()) {
+            return last + " (late)";
+        }
+        return last + (timer.foundNoFiles() ? " (the volume is empty)" : "");
     }
 
     private String age(Instant time) {
@@ -74,9 +98,12 @@ public record VolumesView(Instant now) {
     }
 
     public String snapshots(List<Snapshot> snapshots) {
-        Table table = new Table("SNAPSHOT", "TIME", "AGE");
-        snapshots.forEach(
-                snapshot -> table.addRow(snapshot.id(), snapshot.time().toString(), age(snapshot.time())));
+        Table table = new Table("SNAPSHOT", "TIME", "AGE", "STATUS");
+        snapshots.forEach(snapshot -> table.addRow(
+                snapshot.id(),
+                snapshot.time().toString(),
+                age(snapshot.time()),
+                snapshot.quality().word()));
         return table.isEmpty() ? "The volume has no snapshots." : table.render().stripTrailing();
     }
 
@@ -86,7 +113,8 @@ public record VolumesView(Instant now) {
                 snapshots.stream()
                         .map(snapshot -> JsonWriter.object()
                                 .with("id", snapshot.id())
-                                .with("time", snapshot.time().toString())));
+                                .with("time", snapshot.time().toString())
+                                .with("status", snapshot.quality().word())));
     }
 
     public static String listJson(List<VolumeUsage> volumes) {
@@ -124,23 +152,20 @@ public record VolumesView(Instant now) {
                 .with("name", volume.name())
                 .with("host", volume.host().toString())
                 .with("status", volume.statusWord())
-                .with(
-                        "backup",
-                        volume.schedule()
-                                .map(cron -> JsonWriter.object()
-                                        .with("cron", cron.text())
-                                        .with("time_zone", cron.zone().getId())
-                                        .with("known", volume.record().isPresent())
-                                        .with("last_good", format(volume.lastBackup()))
-                                        .with(
-                                                "last_error",
-                                                volume.backupFailure().orElse(""))
-                                        .with(
-                                                "running_since",
-                                                format(volume.record().flatMap(BackupRecord::runningSince)))
-                                        .with("missed_run", format(volume.missed()))
-                                        .map())
-                                .orElse(null));
+                .with("backup", volume.backups().map(VolumesView::json).orElse(null))
+                .with("drill", volume.drills().map(VolumesView::json).orElse(null));
+    }
+
+    private static Map<String, ?> json(TimerHealth timer) {
+        return JsonWriter.object()
+                .with("cron", timer.schedule().text())
+                .with("time_zone", timer.schedule().zone().getId())
+                .with("known", timer.record().isPresent())
+                .with("last_good", format(timer.lastGood()))
+                .with("last_error", timer.failure().orElse(""))
+                .with("running_since", format(timer.runningSince()))
+                .with("missed_run", format(timer.missed()))
+                .map();
     }
 
     private static @Nullable String format(Optional<Instant> time) {

@@ -15,9 +15,9 @@ import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Cron;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.timer.BackupRecord;
+import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.LocalVolumeSpec.Status;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,18 +27,14 @@ import java.util.Optional;
  * A declared volume and its backups.
  *
  * @param host the host that has the data, or else the one that had it last
- * @param schedule empty if the volume has no backups
- * @param record empty if the backups' timer is missing or could not be read
- * @param missed the time of the backup that is late
  */
 public record VolumeHealth(
         Address address,
         String name,
         Address host,
         Status status,
-        Optional<Cron> schedule,
-        Optional<BackupRecord> record,
-        Optional<Instant> missed) {
+        Optional<TimerHealth> backups,
+        Optional<TimerHealth> drills) {
 
     /** Reads the declared volumes that skep has finished creating, after a refresh. */
     public static List<VolumeHealth> readAll(State state, ReadContext context) throws InterruptedException {
@@ -63,38 +59,33 @@ public record VolumeHealth(
             case Observed.Unreachable _ -> Status.UNREACHABLE;
         };
         Address backup = stored.address().as(Kinds.BACKUP);
-        Optional<Cron> schedule = state.resource(backup)
-                .map(found -> BackupSpec.of(found.spec()))
-                .map(spec -> Cron.parse(spec.schedule(), spec.timeZone()));
-        Optional<BackupRecord> record = Optional.empty();
+        Optional<BackupSpec> spec = state.resource(backup).map(found -> BackupSpec.of(found.spec()));
+        Optional<BackupRecord> backups = Optional.empty();
+        Optional<BackupRecord> drills = Optional.empty();
         if (context.observed(backup) instanceof Observed.Present timer) {
+            Address host = OnHostType.hostOf(backup, timer.values());
             try {
-                record = Optional.of(
-                        BackupRecord.read(context, OnHostType.hostOf(backup, timer.values()), volume.name()));
+                backups = Optional.of(BackupRecord.read(context, host, volume.name()));
+                if (spec.flatMap(BackupSpec::drill).isPresent()) {
+                    drills = Optional.of(BackupRecord.readDrills(context, host, volume.name()));
+                }
             } catch (RemoteException e) {
                 context.progress("warning: " + e.getMessage());
             }
         }
+        String zone = spec.map(BackupSpec::timeZone).orElse(Cron.DEFAULT_ZONE);
         return new VolumeHealth(
                 stored.address(),
                 volume.name(),
                 volume.hostAddress(),
                 status,
-                schedule,
-                record,
-                record.flatMap(found -> schedule.flatMap(cron -> found.missed(cron, context.now()))));
+                timer(context, spec.map(BackupSpec::schedule), zone, backups),
+                timer(context, spec.flatMap(BackupSpec::drill).map(BackupSpec.Drill::schedule), zone, drills));
     }
 
-    public Optional<Instant> lastBackup() {
-        return record.flatMap(BackupRecord::lastGood);
-    }
-
-    public Optional<String> backupFailure() {
-        return record.flatMap(BackupRecord::failure);
-    }
-
-    public boolean isBackingUp() {
-        return record.flatMap(BackupRecord::runningSince).isPresent();
+    private static Optional<TimerHealth> timer(
+            ReadContext context, Optional<String> schedule, String zone, Optional<BackupRecord> record) {
+        return schedule.map(cron -> TimerHealth.of(Cron.parse(cron, zone), record, context.now()));
     }
 
     /** Returns the status as plans show it. */
@@ -109,29 +100,17 @@ public record VolumeHealth(
         if (status != Status.ACTIVE && !inputs.isChanging()) {
             problems.add(inactive(subject, remedies));
         }
-        List<NextStep> backUp = List.of(NextStep.skep("volume", "backup", name));
-        if (backupFailure().isPresent()) {
+        Address backup = address.as(Kinds.BACKUP);
+        boolean installed = inputs.observed(backup).orElse(null) instanceof Observed.Present;
+        backups.flatMap(timer -> timer.problem("backup", name, host, installed)).ifPresent(problems::add);
+        drills.flatMap(timer -> timer.problem("drill", name, host, installed)).ifPresent(problems::add);
+        if (backups.flatMap(TimerHealth::record).filter(BackupRecord::outdated).isPresent()) {
             problems.add(Problem.warning(
                     "backup",
                     subject,
-                    "The last backup of volume " + name + " failed",
-                    backupFailure().get(),
-                    Problem.manual("Fix the cause on " + host.label() + ".", backUp)));
-        } else if (missed.isPresent()) {
-            problems.add(Problem.warning(
-                    "backup",
-                    subject,
-                    "The backup of volume " + name + " is late",
-                    "it was due at " + missed.get(),
-                    backUp));
-        } else if (record.isEmpty()
-                && inputs.observed(address.as(Kinds.BACKUP)).orElse(null) instanceof Observed.Present) {
-            problems.add(Problem.warning(
-                    "backup",
-                    subject,
-                    "The backups of volume " + name + " could not be checked",
-                    "",
-                    Problem.manual("Check the connection to " + host.label() + ".")));
+                    "The backup script of volume " + name + " is outdated",
+                    OutdatedBackupScripts.FLAW,
+                    List.of(NextStep.skep("apply", "-replace=" + backup))));
         }
         return problems;
     }

@@ -15,13 +15,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.timer.RunBackup;
+import io.skep.provision.timer.RunDrill;
 import io.skep.swarm.data.RestoreVolume;
-import io.skep.swarm.data.Snapshot;
 import io.skep.swarm.data.VolumeBlock;
+import io.skep.swarm.data.VolumeSnapshots;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
@@ -74,14 +76,29 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
 
     /** Returns the step that backs up now. The stamp tells this backup from earlier ones. */
     public Step backUp(String stamp) {
+        return new RunBackup(
+                volume.address().as(Kinds.BACKUP), timerHost(), volume.name(), stamp + "-" + state.serial());
+    }
+
+    /** Returns the step that runs the drill now. */
+    public Step drill(String stamp) {
+        if (BackupSpec.of(spec).drill().isEmpty()) {
+            throw new UserError(
+                    "The backups of volume " + volume.name() + " have no drill.",
+                    NextStep.manual("Add a drill block to the backup block of " + volume.address() + "."),
+                    NextStep.skep("apply"));
+        }
+        return new RunDrill(
+                volume.address().as(Kinds.BACKUP), timerHost(), volume.name(), stamp + "-" + state.serial());
+    }
+
+    private Address timerHost() {
         Address backup = volume.address().as(Kinds.BACKUP);
         return switch (context.observed(backup)) {
-            case Observed.Present timer ->
-                new RunBackup(
-                        backup, OnHostType.hostOf(backup, timer.values()), volume.name(), stamp + "-" + state.serial());
+            case Observed.Present timer -> OnHostType.hostOf(backup, timer.values());
             case Observed.Unreachable unreachable ->
                 throw new UserError(
-                        "Volume " + volume.name() + " cannot be backed up: " + unreachable.reason(),
+                        "The backup timer of volume " + volume.name() + " cannot be reached: " + unreachable.reason(),
                         NextStep.skep("status"));
             case Observed.Absent _, Observed.Foreign _ ->
                 throw new UserError(
@@ -92,7 +109,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     /** Returns the snapshots, oldest first. */
     public List<Snapshot> snapshots(DeferredValues values) throws InterruptedException {
         try {
-            return Snapshot.list(context, BackupSpec.of(values.reveal(spec)));
+            return VolumeSnapshots.list(context, BackupSpec.of(values.reveal(spec)));
         } catch (RemoteException e) {
             throw new UserError(
                     "Volume " + volume.name() + ": " + e.getMessage(),
@@ -102,15 +119,21 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         }
     }
 
-    /** Returns the snapshot with a short or full ID, or the newest. */
-    private Snapshot find(DeferredValues values, String id) throws InterruptedException {
-        return snapshots(values).reversed().stream()
-                .filter(snapshot -> id.equals(Snapshot.LATEST) || id.startsWith(snapshot.id()))
-                .findFirst()
+    private Snapshot find(List<Snapshot> snapshots, String id) {
+        boolean newest = id.equals(Snapshot.LATEST);
+        return Snapshot.select(snapshots, id)
                 .orElseThrow(() -> new UserError(
-                        "Volume " + volume.name() + " has no snapshot" + (id.equals(Snapshot.LATEST) ? "" : " " + id)
-                                + ".",
-                        NextStep.skep("volume", id.equals(Snapshot.LATEST) ? "backup" : "snapshots", volume.name())));
+                        "Volume " + volume.name() + " has no "
+                                + (newest
+                                        ? "good snapshot." + Snapshot.describePassedOver(snapshots)
+                                        : "snapshot " + id + "."),
+                        NextStep.skep(
+                                "volume", newest && snapshots.isEmpty() ? "backup" : "snapshots", volume.name())));
+    }
+
+    private String describe(Snapshot snapshot, List<Snapshot> snapshots, String id) {
+        return snapshot.describe(context.now()) + "."
+                + (id.equals(Snapshot.LATEST) ? Snapshot.describePassedOver(snapshots) : "");
     }
 
     /** Plans to replace the volume's data. A lost volume returns on the host that the topology names. */
@@ -132,7 +155,8 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                             + " is not in the swarm.",
                     NextStep.skep("apply", "-exclude=" + volume.address()));
         }
-        Snapshot snapshot = find(values, id);
+        List<Snapshot> snapshots = snapshots(values);
+        Snapshot snapshot = find(snapshots, id);
         List<String> services = state.resources().keySet().stream()
                 .filter(address -> address.is(Kinds.SERVICE)
                         && context.observed(address) instanceof Observed.Present service
@@ -144,7 +168,8 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 new RestoreVolume(volume.address(), host, spec, snapshot.id(), RestoreVolume.IN_PLACE),
                 snapshot,
                 "Volume " + volume.name() + " on " + host.label() + " will be restored from "
-                        + snapshot.describe(context.now()) + ".\n"
+                        + describe(snapshot, snapshots, id)
+                        + BackupSpec.of(spec).describeDump() + "\n"
                         + (services.isEmpty()
                                 ? "No service mounts it.\n"
                                 : Wording.list(services, services.size())
@@ -155,7 +180,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     }
 
     /** Plans to restore into a new volume, which skep does not manage. */
-    public Restore drill(DeferredValues values, String id, String name, Optional<String> hostName)
+    public Restore restoreBeside(DeferredValues values, String id, String name, Optional<String> hostName)
             throws InterruptedException {
         if (!VolumeBlock.isValidName(name)) {
             throw new UserError("Invalid value -to=" + name + ". " + VolumeBlock.NAME_RULE);
@@ -178,12 +203,13 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
             throw new UserError(
                     host.label() + " has no engine that responds.", NextStep.manual("Choose another host with -host."));
         }
-        Snapshot snapshot = find(values, id);
+        List<Snapshot> snapshots = snapshots(values);
+        Snapshot snapshot = find(snapshots, id);
         return new Restore(
                 new RestoreVolume(volume.address(), host, spec, snapshot.id(), name),
                 snapshot,
                 "The new volume " + name + " on " + host.label() + " will be restored from "
-                        + snapshot.describe(context.now()) + ".\nVolume " + volume.name()
+                        + describe(snapshot, snapshots, id) + "\nVolume " + volume.name()
                         + " and its services are not touched. skep does not manage the new volume, so remove it yourself.");
     }
 }

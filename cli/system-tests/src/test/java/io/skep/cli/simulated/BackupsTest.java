@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
+import io.skep.provision.timer.BackupType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,13 +141,77 @@ class BackupsTest {
         assertThat(run(0, "volume snapshots db -json")).contains("\"snapshots\":[");
         assertThat(run(1, "volume restore db")).contains("b is not in the swarm", "apply -exclude=volume.db");
         run(0, "apply -exclude=volume.db -exclude=volume.files -auto-approve");
-        assertThat(run(1, "volume restore db")).contains("Volume db has no snapshot.");
+        assertThat(run(1, "volume restore db")).contains("Volume db has no good snapshot.");
+    }
+
+    @Test
+    void the_last_proven_restore_is_shown_and_a_failed_drill_is_a_problem() throws IOException {
+        apply(TOPOLOGY.replace("backup {", "backup {\n drill { command = [\"true\"] }"));
+        String state = STATE.replace("backup/", "backup-drill/");
+        long yesterday = clock.now().minus(Duration.ofHours(30)).getEpochSecond();
+        fleet.write("b", state + "good", Long.toString(yesterday));
+        assertThat(run(0, "status"))
+                .contains("LAST PROVEN RESTORE db b active none yet 30 hours ago files b active no backups no drill");
+
+        fleet.write("b", state + "failure", "the check exited with 1");
+        assertThat(run(0, "status"))
+                .contains("The last drill of volume db failed: the check exited with 1", "volume drill db");
+        assertThat(run(0, "status -prometheus"))
+                .containsPattern("skep_drill_last_success_timestamp_seconds\\{[^}]*} " + yesterday)
+                .containsPattern("skep_drill_failed\\{[^}]*} 1");
+        run(0, "volume drill db");
+        assertThat(run(0, "status")).doesNotContain("of volume db");
+
+        apply(TOPOLOGY);
+        assertThat(fleet.file("b", "/etc/skep/timers/volume-db.backup-drill")).isEmpty();
+    }
+
+    @Test
+    void only_a_good_snapshot_is_restored_by_default() {
+        repositoryHas("b", "db", "db:incomplete", "db:empty", "db:failed-drill");
+        assertThat(run(0, "volume snapshots db")).containsPattern("good .* incomplete .* empty .* failed-drill");
+        assertThat(run(1, "volume restore db"))
+                .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
+        assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
+
+        fleet.vanish("b");
+        repositoryHas("a", "db", "db:incomplete");
+        assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000000");
+        repositoryHas("a", "db:incomplete");
+        assertThat(run(8, "plan -replace=volume.files")).contains("no good snapshot", "is incomplete");
+    }
+
+    @Test
+    void a_new_volume_whose_repository_has_snapshots_is_not_created_empty_unasked() throws IOException {
+        apply(TOPOLOGY.replaceFirst("(?s)volume \"db\".*?\n}", ""));
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        run(0, "plan -out=unaware.plan");
+        repositoryHas("b", "db");
+
+        assertThat(run(6, "apply unaware.plan")).contains("volume db was not created empty", "-replace=volume.db");
+        assertThat(fleet.file("b", "/var/lib/docker/volumes/db/skep-copy")).isEmpty();
+        assertThat(run(0, "plan")).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
+
+        assertThat(run(0, "apply -replace=volume.db -auto-approve")).contains("Snapshots are not restored");
+        run(0, "plan -detailed-exitcode");
+    }
+
+    @Test
+    void the_script_of_an_earlier_release_is_a_warning_until_the_timer_is_replaced() {
+        fleet.write(
+                "b", "/etc/skep/timers/volume-db.backup", "try backup --host \"$topology\" --tag \"$name\" _data\n");
+        assertThat(run(0, "plan -detailed-exitcode")).contains("Backup script is outdated", "-replace=backup.db");
+        assertThat(run(0, "status")).contains("script of volume db is outdated").doesNotContain("changed outside");
+
+        assertThat(run(0, "apply -replace=backup.db -auto-approve")).doesNotContain("outdated", "volume.db must");
+        assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
     }
 
     @Test
     void mistaken_arguments_are_explained() {
         Map.of(
                         "backup nope", "no declared volume named nope",
+                        "drill db", "The backups of volume db have no drill",
                         "snapshots files", "Volume files has no backups",
                         "restore db -snapshot=1a2b3c4d", "has no snapshot 1a2b3c4d",
                         "restore db -host=a", "-host needs -to",
@@ -173,6 +240,15 @@ class BackupsTest {
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + "network \"back\" {}\n");
 
         assertThat(run(0, "rehearse")).contains("Volumes are not backed up");
+    }
+
+    /** Lets a host list a snapshot with each tag, the oldest first. */
+    private void repositoryHas(String host, String... tags) {
+        String json = IntStream.range(0, tags.length)
+                .mapToObj(index -> "{\"id\":\"%08d\",\"time\":\"2020-01-0%dT00:00:00Z\",\"tags\":[\"%s\",\"series:7\"]}"
+                        .formatted(index, index + 1, tags[index]))
+                .collect(Collectors.joining(",", "[", "]"));
+        fleet.write(host, BackupType.SIMULATED_SNAPSHOTS, json);
     }
 
     private String apply(String topology) throws IOException {

@@ -70,6 +70,11 @@ public interface PlanContext {
     /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 
+    /** Returns whether {@code -replace} names a resource. One that does not exist is only created. */
+    default boolean isReplacementRequested(Address address) {
+        return false;
+    }
+
     /** Returns the steps of a {@link Deciding.Decision}. */
     default List<Step> decidedSteps(Address address) {
         return List.of();

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -63,6 +64,12 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public <T extends Record> Optional<T> survey(Class<T> type) {
         return surveys.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    @Override
+    public boolean isReplacementRequested(Address address) {
+        return AddressMatcher.match(inputs.options().replaces(), "replace", addresses, new Diagnostics())
+                .contains(address);
     }
 
     private SortedSet<Address> computeDesiredAddresses(String kind) {

@@ -14,7 +14,7 @@ import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.swarm.data.Snapshot;
+import io.skep.plans.schedule.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +28,12 @@ import picocli.CommandLine.Parameters;
 /** Groups the subcommands for declared volumes. */
 @Command(
         name = "volume",
-        description = "List, back up or restore declared volumes.",
+        description = "List, back up, test or restore declared volumes.",
         footer = "  skep volume list",
         subcommands = {
             VolumeCommand.ListVolumes.class,
             VolumeCommand.BackUpVolume.class,
+            VolumeCommand.DrillVolume.class,
             VolumeCommand.ListSnapshots.class,
             VolumeCommand.RestoreSnapshot.class
         })
@@ -124,6 +125,27 @@ public final class VolumeCommand extends CommandGroup {
     }
 
     @Command(
+            name = "drill",
+            description = {
+                "Restore the newest snapshot into a scratch volume and check it, as the drill's schedule would.",
+                "The volume and its services are not touched. The drill continues if skep is interrupted."
+            },
+            footer = "  skep volume drill db")
+    static final class DrillVolume extends OnBackups {
+        @Override
+        ExitCode run(SwarmOperationRunner runner, VolumeBackups backups, DeferredValues values)
+                throws InterruptedException {
+            Optional<ExitCode> failure =
+                    runner.execute(List.of(backups.drill(runner.timestamp())), NextStep.skep("volume", "drill", name));
+            if (failure.isEmpty()) {
+                runner.print(
+                        "\nThe newest snapshot of volume " + backups.volume().name() + " passed its drill.");
+            }
+            return failure.orElse(ExitCode.SUCCESS);
+        }
+    }
+
+    @Command(
             name = "snapshots",
             description = "List a volume's snapshots, oldest first. Works while the volume's host is lost.",
             footer = "  skep volume snapshots db")
@@ -146,9 +168,12 @@ public final class VolumeCommand extends CommandGroup {
                 "Restore a snapshot in place, or into a new volume.",
                 "In place, the services pause after the download, and the present data is kept as an old copy."
             },
-            footer = {"  skep volume restore db -to=db-drill", "  skep volume restore db -snapshot=1a2b3c4d"})
+            footer = {"  skep volume restore db -to=db-copy", "  skep volume restore db -snapshot=1a2b3c4d"})
     static final class RestoreSnapshot extends OnBackups {
-        @Option(names = "--snapshot", paramLabel = "ID", description = "The snapshot to restore. Default: the newest.")
+        @Option(
+                names = "--snapshot",
+                paramLabel = "ID",
+                description = "The snapshot to restore. Default: the newest good one.")
         private String snapshot = Snapshot.LATEST;
 
         @Option(
@@ -179,7 +204,7 @@ public final class VolumeCommand extends CommandGroup {
                 throws InterruptedException {
             VolumeBackups.Restore restore = to == null
                     ? backups.restore(values, snapshot)
-                    : backups.drill(values, snapshot, to, Optional.ofNullable(host));
+                    : backups.restoreBeside(values, snapshot, to, Optional.ofNullable(host));
             List<String> arguments = new ArrayList<>(
                     List.of(name, "-snapshot=" + restore.snapshot().id()));
             Optional.ofNullable(to).ifPresent(given -> arguments.add("-to=" + given));

@@ -1,5 +1,6 @@
 package io.skep.cli.ui.page;
 
+import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostIds the host that has it or, for a cluster volume, those whose tasks use it
  * @param services the services that mount a volume of this name, on any host
  * @param backup empty unless the volume is declared with backups
+ * @param drill empty unless those have a drill
  */
 record VolumeRow(
         String name,
@@ -34,24 +36,26 @@ record VolumeRow(
         List<String> services,
         String status,
         Tone tone,
-        Optional<BackupCell> backup) {
+        Optional<BackupCell> backup,
+        Optional<BackupCell> drill) {
 
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
 
-    /** @param text what there is to say besides the time of the last good backup */
+    /** @param text what there is to say besides the time of the last good backup or drill */
     record BackupCell(Optional<Instant> lastGood, String text, Tone tone) {
-        static BackupCell of(VolumeHealth volume) {
-            String trouble = volume.record().isEmpty()
+        static BackupCell of(TimerHealth timer) {
+            String trouble = timer.record().isEmpty()
                     ? "unknown"
-                    : volume.backupFailure().isPresent()
-                            ? "failed"
-                            : volume.missed().isPresent() ? "late" : "";
-            Optional<Instant> last = volume.lastBackup();
-            if (volume.isBackingUp()) {
+                    : timer.failure().isPresent() ? "failed" : timer.missed().isPresent() ? "late" : "";
+            Optional<Instant> last = timer.lastGood();
+            if (timer.runningSince().isPresent()) {
                 return new BackupCell(last, "running", Tone.BUSY);
             }
             return trouble.isEmpty()
-                    ? new BackupCell(last, last.isEmpty() ? "none yet" : "", Tone.IDLE)
+                    ? new BackupCell(
+                            last,
+                            timer.foundNoFiles() ? "volume is empty" : last.isEmpty() ? "none yet" : "",
+                            Tone.IDLE)
                     : new BackupCell(last, trouble, Tone.WARNING);
         }
     }
@@ -127,7 +131,8 @@ record VolumeRow(
                 services,
                 active ? status : declared.statusWord(),
                 active ? tone : declared.status() == Status.LOST ? Tone.ERROR : Tone.WARNING,
-                declared.schedule().map(_ -> BackupCell.of(declared)));
+                declared.backups().map(BackupCell::of),
+                declared.drills().map(BackupCell::of));
     }
 
     private static List<VolumeUse> uses(SwarmOverview swarm) {
@@ -159,6 +164,7 @@ record VolumeRow(
                 uses.stream().map(VolumeUse::service).distinct().sorted().toList(),
                 inUse ? "in use" : uses.isEmpty() ? "no service" : users.isEmpty() ? "no task" : "tasks run elsewhere",
                 inUse ? Tone.OK : Tone.IDLE,
+                Optional.empty(),
                 Optional.empty());
     }
 }

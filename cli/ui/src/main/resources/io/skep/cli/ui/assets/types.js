@@ -9,7 +9,8 @@
 /** @typedef {{name: string, subnet: string, used: number, capacity: number, tone: Tone}} Network */
 /** @typedef {{kind: "swarm_ca" | "node" | "tls_ca" | "engine" | "client", name: string, expires: string, tone: Tone}} Certificate */
 /** @typedef {{address: string, gone: boolean, attributes: string[]}} Drift */
-/** @typedef {{name: string, kind: string, driver: string, hostIds: string[], services: string[], status: string, tone: Tone, backup: ?{lastGood: ?string, text: string, tone: Tone}}} Volume */
+/** @typedef {{name: string, kind: string, driver: string, hostIds: string[], services: string[], status: string, tone: Tone, backup: ?TimerCell, drill: ?TimerCell}} Volume */
+/** @typedef {{lastGood: ?string, text: string, tone: Tone}} TimerCell */
 
 /**
  * @typedef {object} Operation

@@ -3,6 +3,7 @@ package io.skep.cli.ui.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Cron;
@@ -65,27 +66,41 @@ class VolumeRowTest {
 
     @Test
     void a_declared_volume_has_its_backups_and_is_shown_even_if_it_is_lost() {
-        Optional<Cron> daily = Optional.of(Cron.parse("@daily", "UTC"));
+        Cron daily = Cron.parse("@daily", "UTC");
         Optional<Instant> good = Optional.of(Instant.EPOCH);
-        BackupRecord failed = new BackupRecord(good, good, Optional.empty(), Optional.of("no space"));
+        Optional<Instant> none = Optional.empty();
+        BackupRecord failed = new BackupRecord(good, good, none, none, Optional.of("no space"), false);
+        BackupRecord passed = new BackupRecord(good, good, none, none, Optional.empty(), false);
         List<VolumeHealth> declared = List.of(
                 new VolumeHealth(
-                        Address.parse("volume.db"), "db", A.get(), Status.ACTIVE, daily, Optional.of(failed), good),
+                        Address.parse("volume.db"),
+                        "db",
+                        A.get(),
+                        Status.ACTIVE,
+                        Optional.of(new TimerHealth(daily, Optional.of(failed), good)),
+                        Optional.of(new TimerHealth(daily, Optional.of(passed), none))),
                 new VolumeHealth(
                         Address.parse("volume.gone"),
                         "gone",
                         B.get(),
                         Status.LOST,
-                        daily,
-                        Optional.empty(),
+                        Optional.of(new TimerHealth(daily, Optional.empty(), none)),
                         Optional.empty()));
 
         assertThat(VolumeRow.list(List.of(new ListedVolume("db", "local", A, "", false)), Optional.empty(), declared))
                 .extracting(
-                        VolumeRow::kind, VolumeRow::status, row -> row.backup().orElseThrow())
+                        VolumeRow::kind, VolumeRow::status, row -> row.backup().orElseThrow(), VolumeRow::drill)
                 .containsExactly(
-                        tuple("declared", "no service", new VolumeRow.BackupCell(good, "failed", Tone.WARNING)),
-                        tuple("declared", "lost", new VolumeRow.BackupCell(Optional.empty(), "unknown", Tone.WARNING)));
+                        tuple(
+                                "declared",
+                                "no service",
+                                new VolumeRow.BackupCell(good, "failed", Tone.WARNING),
+                                Optional.of(new VolumeRow.BackupCell(good, "", Tone.IDLE))),
+                        tuple(
+                                "declared",
+                                "lost",
+                                new VolumeRow.BackupCell(Optional.empty(), "unknown", Tone.WARNING),
+                                Optional.empty()));
     }
 
     @Test

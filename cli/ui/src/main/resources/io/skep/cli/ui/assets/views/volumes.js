@@ -7,11 +7,17 @@ import { badge, card, empty, heading, hostLink, route, time } from "../widgets.j
 
 /** @import {Page, Volume} from "../types.js" */
 
-const BACKUP_COLUMN = {
-  title: "Last good backup",
-  value: (/** @type {Volume} */ { backup }) => backup?.lastGood ?? backup?.text ?? "",
-  cell: (/** @type {Volume} */ { backup }) => element("span.chips", {}, backup?.lastGood && time(backup.lastGood), backup?.text && badge(backup.tone, backup.text)),
-};
+/**
+ * @param {string} title
+ * @param {"backup" | "drill"} field
+ */
+function timerColumn(title, field) {
+  return {
+    title,
+    value: (/** @type {Volume} */ { [field]: timer }) => timer?.lastGood ?? timer?.text ?? "",
+    cell: (/** @type {Volume} */ { [field]: timer }) => element("span.chips", {}, timer?.lastGood && time(timer.lastGood), timer?.text && badge(timer.tone, timer.text)),
+  };
+}
 
 /**
  * Returns false if no volume matches the search.
@@ -32,7 +38,8 @@ function volumeTable(page, volumes) {
       value: ({ services }) => services.join(),
       cell: ({ services }) => element("span.chips", {}, services.map((name) => element("a", { href: route("services", name), "data-item": "" }, name))),
     },
-    BACKUP_COLUMN,
+    timerColumn("Last good backup", "backup"),
+    ...(volumes.some(({ drill }) => drill) ? [timerColumn("Last proven restore", "drill")] : []),
     { title: "Kind", wide: true, value: ({ kind }) => kind },
     { title: "Driver", wide: true, value: ({ driver }) => driver },
   ]);

@@ -1,0 +1,71 @@
+package io.skep.cli.health;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.cli.health.Problem.SubjectKind;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.Cron;
+import io.skep.provision.timer.BackupRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The backups of a volume, or its drills.
+ *
+ * @param record empty if the timer is missing or could not be read
+ * @param missed the time of the run that is late
+ */
+public record TimerHealth(Cron schedule, Optional<BackupRecord> record, Optional<Instant> missed) {
+
+    static TimerHealth of(Cron schedule, Optional<BackupRecord> record, Instant now) {
+        return new TimerHealth(schedule, record, record.flatMap(found -> found.missed(schedule, now)));
+    }
+
+    public Optional<Instant> lastGood() {
+        return record.flatMap(BackupRecord::lastGood);
+    }
+
+    public Optional<String> failure() {
+        return record.flatMap(BackupRecord::failure);
+    }
+
+    public Optional<Instant> runningSince() {
+        return record.flatMap(BackupRecord::runningSince);
+    }
+
+    /** Returns whether the last backup found no files. */
+    public boolean foundNoFiles() {
+        return record.flatMap(BackupRecord::lastEmpty).isPresent();
+    }
+
+    /**
+     * @param action {@code backup} or {@code drill}, which is also the command that runs one
+     * @param installed whether the refresh found the timer
+     */
+    Optional<Problem> problem(String action, String volume, Address host, boolean installed) {
+        Subject subject = Subject.of(SubjectKind.VOLUME, volume);
+        List<NextStep> again = List.of(NextStep.skep("volume", action, volume));
+        if (failure().isPresent()) {
+            return Optional.of(Problem.warning(
+                    "backup",
+                    subject,
+                    "The last " + action + " of volume " + volume + " failed",
+                    failure().get(),
+                    Problem.manual("Fix the cause on " + host.label() + ".", again)));
+        } else if (record.isEmpty() && installed) {
+            return Optional.of(Problem.warning(
+                    "backup",
+                    subject,
+                    "The " + action + "s of volume " + volume + " could not be checked",
+                    "",
+                    Problem.manual("Check the connection to " + host.label() + ".")));
+        }
+        return missed.map(due -> Problem.warning(
+                "backup",
+                subject,
+                "The " + action + " of volume " + volume + " is late",
+                "it was due at " + due,
+                again));
+    }
+}

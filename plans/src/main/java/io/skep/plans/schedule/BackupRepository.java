@@ -1,0 +1,136 @@
+package io.skep.plans.schedule;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
+import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.schedule.Snapshot.Quality;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The restic repository of a volume, as one host sees it. Reading takes no lock, so a stale one is no obstacle.
+ *
+ * @param spec has its secrets
+ */
+public record BackupRepository(BackupSpec spec, String topology, Address host) {
+
+    private static final String SCRIPT = Scripts.load(BackupRepository.class, "repository.sh");
+    private static final String MARKER = "skep-repository";
+    private static final String SERIES = "series:";
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final int ABSENT = 10;
+
+    public static BackupRepository on(ReadContext context, BackupSpec spec, Address host) {
+        return new BackupRepository(spec, context.ownership().topology(), host);
+    }
+
+    /** Returns whether this is a command of this class. */
+    public static boolean matches(Command command) {
+        return command.line().contains("' " + MARKER + " ");
+    }
+
+    /** Returns the volume's snapshots, oldest first, or empty if the repository certainly does not exist. */
+    public Optional<List<Snapshot>> snapshots(ReadContext context) throws RemoteException, InterruptedException {
+        return snapshots(context.connectReadOnly(host).query(listCommand()));
+    }
+
+    public Command listCommand() {
+        return withSettings(Command.readOnly(words(Stream.concat(
+                Stream.of("snapshots", "--json", "--no-lock", "--host=" + topology),
+                Stream.of(Quality.values()).map(quality -> "--tag=" + quality.tag(spec.volume()))))));
+    }
+
+    public Command initCommand() {
+        return withSettings(Command.mutating(words(Stream.of("init"))));
+    }
+
+    private static String[] words(Stream<String> arguments) {
+        String seconds = Long.toString(TimeLimits.scale(LIMIT).toSeconds());
+        return Stream.concat(Stream.of("sh", "-c", SCRIPT, MARKER, seconds), arguments)
+                .toArray(String[]::new);
+    }
+
+    private Command withSettings(Command command) {
+        return command.withInput(spec.exports(topology).getBytes(StandardCharsets.UTF_8))
+                .withTimeout(LIMIT.multipliedBy(2));
+    }
+
+    /** Reads the result of {@link #listCommand}. */
+    public Optional<List<Snapshot>> snapshots(CommandResult result) throws RemoteException {
+        if (result.exitCode() == ABSENT) {
+            return Optional.empty();
+        }
+        requireSuccess(result);
+        // A new tag makes a new snapshot, and append-only storage keeps the old one too.
+        Map<String, Snapshot> byOriginal = new LinkedHashMap<>();
+        try {
+            for (JsonNode entry : JsonMapper.shared().readTree(result.stdout())) {
+                byOriginal.merge(
+                        entry.path("original").asString(entry.path("id").asString("")),
+                        snapshot(entry),
+                        BinaryOperator.maxBy(Comparator.comparing(Snapshot::quality)));
+            }
+        } catch (JacksonException | DateTimeParseException _) {
+            throw failure("restic printed no list of snapshots");
+        }
+        return Optional.of(byOriginal.values().stream()
+                .sorted(Comparator.comparing(Snapshot::time))
+                .map(each -> new Snapshot(
+                        each.id(), each.time().truncatedTo(ChronoUnit.SECONDS), each.quality(), each.series()))
+                .toList());
+    }
+
+    private Snapshot snapshot(JsonNode entry) {
+        List<String> tags =
+                entry.path("tags").valueStream().map(tag -> tag.asString("")).toList();
+        String id = entry.path("id").asString("");
+        return new Snapshot(
+                id.substring(0, Math.min(8, id.length())),
+                OffsetDateTime.parse(entry.path("time").asString("")).toInstant(),
+                Stream.of(Quality.values())
+                        .filter(quality -> tags.contains(quality.tag(spec.volume())))
+                        .findFirst()
+                        .orElse(Quality.INCOMPLETE),
+                tags.stream()
+                        .filter(tag -> tag.matches(SERIES + "\\d{1,18}"))
+                        .map(tag -> tag.substring(SERIES.length()))
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    /** Fails with restic's message if a command of this class has failed. */
+    public void requireSuccess(CommandResult result) throws RemoteException {
+        if (!result.isSuccess()) {
+            throw failure(result.stderr().strip().replace("\n", ": "));
+        }
+    }
+
+    private RemoteException failure(String cause) {
+        return new RemoteException(
+                        host.label() + " cannot open the backup repository of volume " + spec.volume() + ": " + cause,
+                        false)
+                .advising(NextStep.manual(
+                        cause.contains("wrong password")
+                                ? "Set the backup's password to the one that the repository has. `restic key add` gives it another."
+                                : "Check the backup's repository and environment, and that " + host.label()
+                                        + " can reach the repository."));
+    }
+}

@@ -1,0 +1,74 @@
+package io.skep.plans.schedule;
+
+import io.skep.plans.text.Wording;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One backup of a volume.
+ *
+ * @param series tells this volume's snapshots from those of an earlier volume of its name; empty if skep 0.3.0 created the volume
+ */
+public record Snapshot(String id, Instant time, Quality quality, String series) {
+
+    public static final String LATEST = "latest";
+
+    /** What the snapshot's tag says about it. Each can become the next. */
+    public enum Quality {
+        EMPTY("empty", "has no files"),
+        INCOMPLETE("incomplete", "is incomplete"),
+        GOOD("good", ""),
+        FAILED_DRILL("failed-drill", "failed its drill");
+
+        private final String word;
+        private final String flaw;
+
+        Quality(String word, String flaw) {
+            this.word = word;
+            this.flaw = flaw;
+        }
+
+        /** Returns the name in tags and in the output of commands. */
+        public String word() {
+            return word;
+        }
+
+        String tag(String volume) {
+            return this == GOOD ? volume : volume + ":" + word;
+        }
+    }
+
+    public boolean isGood() {
+        return quality == Quality.GOOD;
+    }
+
+    /** Returns the snapshot that a restore takes by default, from a list with the oldest first. */
+    public static Optional<Snapshot> newestGood(List<Snapshot> snapshots) {
+        return snapshots.reversed().stream().filter(Snapshot::isGood).findFirst();
+    }
+
+    /** Returns the snapshot with a short or full ID, or the newest good one for {@link #LATEST}. */
+    public static Optional<Snapshot> select(List<Snapshot> snapshots, String id) {
+        return id.equals(LATEST)
+                ? newestGood(snapshots)
+                : snapshots.stream()
+                        .filter(snapshot -> id.startsWith(snapshot.id))
+                        .findFirst();
+    }
+
+    /** Returns a sentence, after a space, that names the newest snapshot if it is not good. */
+    public static String describePassedOver(List<Snapshot> snapshots) {
+        return snapshots.isEmpty() || snapshots.getLast().isGood()
+                ? ""
+                : " The newest snapshot, " + snapshots.getLast().id + " of " + snapshots.getLast().time + ", "
+                        + snapshots.getLast().quality.flaw + ".";
+    }
+
+    /** Returns a phrase such as {@code snapshot 1a2b3c4d of 2026-01-02T03:00:00Z, which is 5 hours old}. */
+    public String describe(Instant now) {
+        return "snapshot " + id + " of " + time + ", which is " + Wording.age(Duration.between(time, now)) + " old"
+                + (isGood() ? "" : " and " + quality.flaw);
+    }
+}

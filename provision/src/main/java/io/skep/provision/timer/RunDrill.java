@@ -1,0 +1,30 @@
+package io.skep.provision.timer;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+
+/**
+ * Runs a volume's drill now. The drill goes on if skep stops waiting for it.
+ *
+ * @param stamp is new for each drill, or else the host would answer with the result of an earlier one
+ */
+public record RunDrill(Address address, Address target, String volume, String stamp) implements Step {
+
+    @Override
+    public String title() {
+        return "Run the drill of volume " + volume + " on " + target.label();
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        return RunBackup.runTimer(context, target, BackupScript.drillTimerOf(volume), "the drill of volume " + volume);
+    }
+}

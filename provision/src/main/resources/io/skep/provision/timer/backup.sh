@@ -1,0 +1,139 @@
+# shellcheck shell=sh disable=SC2154,SC2086,SC2034
+# Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep and $service are the
+# settings of the backup block, and dump runs its command, if $dumps.
+#
+# To stop a service without a manager, this moves the data aside. Running containers keep their mount, the engine cannot start new
+# ones, and the swarm keeps trying until the data is back.
+
+# A link that each backup updates, so that the data can be put back without the engine.
+volume=$state/volume aside=false others=''
+
+lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && flock "$@" 8; }
+
+put_back() {
+    [ -d "$volume/stopped/_data" ] || return 0
+    { [ ! -d "$volume/_data" ] || rmdir "$volume/_data"; } && mv "$volume/stopped/_data" "$volume/_data"
+}
+
+resume() {
+    $aside || return 0
+    aside=false
+    put_back || return 1
+    for each in $others; do docker start "$each" > /dev/null 8>&- || echo "cannot start the container $each again"; done
+}
+
+clean_up() { resume || failure="the data is still in $root/volumes/$name/stopped"; }
+
+find_task() {
+    failure='the engine does not respond'
+    task=$(tasks --filter status=running --format '{{.Names}}')
+    task=$(printf '%s\n' "$task" | sort | head -n 1)
+}
+
+# A service that has had a task here may just be replacing it.
+run_dump() {
+    for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
+        find_task
+        if [ -n "$task" ] || [ -z "$(tasks --all --quiet)" ]; then break; fi
+        sleep 5
+    done
+    [ -n "$task" ] || { echo 'no task is running, so the volume is backed up without the command'; return; }
+    echo "running the command in $task"
+    run_command "the command in $task" dump
+    [ "$status" = 0 ] || exit 1
+}
+
+# Prints the path of each VOLUME of a task's image that no mount covers, if the task has written files there.
+undeclared() {
+    ids=$(containers --quiet --filter label=com.docker.swarm.task) || return
+    for id in $ids; do
+        # A task can end at any time.
+        mounts=$(docker inspect --format '{{range .HostConfig.Mounts}}{{println "own -" .Target}}{{end}}
+{{range .Mounts}}{{if eq .Type "volume"}}{{println "volume" .Name .Destination}}{{end}}{{end}}' "$id") || continue
+        printf '%s\n' "$mounts" | sed 's://*:/:g; s:/$::' | {
+            own=:
+            while read -r kind source path; do
+                case $kind$own in
+                own*) own=$own$path: ;;
+                volume*":$path:"*) ;;
+                volume*) [ -z "$(find "$root/volumes/$source/_data" ! -type d -newer "$root/volumes/$source" 2> /dev/null | head -n 1)" ] ||
+                    printf '%s\n' "$path" ;;
+                esac
+            done
+        }
+    done
+}
+
+# The repository is opened first, so that the service does not wait for its lock. A container may just be starting.
+stop_tasks() {
+    try cat config > /dev/null
+    failure='the tasks cannot be stopped'
+    mkdir -p stopped
+    aside=true
+    mv _data stopped/_data
+    sleep 1
+    others=$(containers --format '{{.ID}} {{.Label "com.docker.swarm.task.id"}}' | awk 'NF == 1')
+    running=$(containers --quiet)
+    echo 'stopping the containers that mount the volume'
+    [ -z "$running" ] || docker stop -t 300 $running > /dev/null || :
+    running=$(containers --quiet)
+    [ -z "$running" ]
+    cd stopped || exit
+}
+
+# Each snapshot starts as an incomplete one, so that no failure and no kill can leave a bad one that looks good.
+save() {
+    failure='the engine does not respond'
+    outside=$(undeclared)
+    # A stopped task would lose those files.
+    if $stop && [ -z "$outside" ]; then stop_tasks; fi
+    failure='the volume cannot be read'
+    reason=incomplete began=$(date +%s)
+    [ -n "$outside$(find _data ! -type d | head -n 1)" ] || reason=empty
+    try backup --host "$topology" --tag "$name:$reason$series" _data
+    snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
+    [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
+    resume
+    [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(echo "$outside" | head -n 1), an anonymous volume. Give the service a mount with that target"
+    if $dumps && [ -z "$task" ] && ! $stop; then
+        find_task
+        [ -z "$task" ] || fail "the snapshot is incomplete, because $task started while it was taken without the command"
+    fi
+}
+
+back_up() { # [now]
+    begin "$@"
+    failure='the volume cannot be prepared'
+    [ "$(readlink "$volume")" = "$root/volumes/$name" ] || { ln -sfn "$root/volumes/$name" "$volume"; sync "$state"; }
+    lock -n || { echo "waiting for a copy or a restore of $name to end"; flock 8; }
+    put_back
+    case $(readlink "$volume/skep-copy") in [1-9]*) ;; *) fail 'this host has no complete copy of the volume' ;; esac
+    read_series
+    try unlock
+    cd -P "$volume" || exit
+    if $dumps; then run_dump; fi
+    save
+    cd /
+    exec 8>&-
+    if [ $reason = empty ]; then
+        find_newest "$name"
+        [ -z "$newest" ] || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"
+        echo 'the volume has no files, so this snapshot does not count as a good one'
+        record empty "$began"
+    else
+        retag "$snapshot" "$name:incomplete" "$name"
+        record good "$began"
+        erase empty
+    fi
+    if [ -n "$keep" ] && [ -L "$state-drill/failure" ]; then
+        echo 'no snapshot is removed until a drill succeeds'
+    elif [ -n "$keep" ]; then
+        # Each set of tags is a group of its own.
+        try forget --prune --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
+            --tag "$name:failed-drill$series" --group-by host,tags $keep
+    fi
+    failure=
+}
+
+# This runs every minute, because a power loss can leave the data aside.
+if [ -d "$volume/stopped/_data" ]; then (! lock -n || put_back); fi

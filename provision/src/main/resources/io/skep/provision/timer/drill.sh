@@ -1,0 +1,106 @@
+# shellcheck shell=sh disable=SC2030,SC2031,SC2154,SC2046,SC2086,SC2034,SC2016
+# Restores the newest snapshot of the declared volume $name into a scratch volume, and runs the user's check on it for at most
+# $seconds. run_check adds that command to the options of `docker run`. The container has no network, so it reaches nothing real.
+
+# No declared volume can have this name.
+scratch=$name.backup-drill
+
+# Removes only what has the drill's label.
+remove_scratch() {
+    ids=$(docker ps --all --quiet --filter "label=io.skep.drill=$name") &&
+        { [ -z "$ids" ] || docker rm --force --volumes $ids > /dev/null; } &&
+        ids=$(docker volume ls --quiet --filter "label=io.skep.drill=$name") &&
+        { [ -z "$ids" ] || docker volume rm $ids > /dev/null; } &&
+        rm -f "$run/env" "$state/scratch"
+}
+
+clean_up() { [ ! -L "$state/scratch" ] || remove_scratch || failure=${failure:-"the volume $scratch cannot be removed"}; }
+
+# Sets $image and $options from the newest task, and writes its environment to a file, where no process list shows it. `index`
+# makes the docker command use the engine's own JSON, so a field that it does not know is no error.
+copy_task() {
+    failure='the engine does not respond'
+    task=$(tasks --quiet)
+    [ -n "$task" ] || task=$(tasks --all --quiet)
+    task=$(printf '%s\n' "$task" | head -n 1)
+    [ -n "$task" ] || fail "no task${service:+ of $service} has mounted the volume on this host, so its image is not known"
+    image=$(docker inspect --format '{{.Image}}' "$task")
+    options=$(docker inspect --format '--user={{.Config.User}}
+--workdir={{.Config.WorkingDir}}
+--memory={{.HostConfig.Memory}}
+{{range .HostConfig.Mounts}}{{if eq (print (index . "Source")) "'"$name"'"}}--mount=source='"$scratch"',volume-nocopy,"target={{.Target}}"
+{{- with index . "VolumeOptions"}}{{with index . "Subpath"}},"volume-subpath={{.}}"{{end}}{{end}}
+{{end}}{{end}}' "$task")
+    (umask 077; docker inspect --format '{{range .Config.Env}}{{if eq (len (split . "\n")) 1}}{{println .}}{{end}}{{end}}' "$task" > "$run/env")
+}
+
+# The scratch volume shares its disk with the service, which must not run out of space.
+restore() {
+    try stats --no-lock --json --mode restore-size "$newest" > /dev/null
+    size=$(sed -n 's/.*"total_size":\([0-9]*\).*/\1/p' "$run/log")
+    free=$(df -Pk "$root/volumes" | awk 'NR == 2 { print $4 }')
+    needed=$((${size:-0} * 11 / 10240))
+    [ $needed -le "$free" ] || fail "it needs $((needed / 1024 + 1)) MB in $root, where $((free / 1024)) MB are free"
+    failure="the volume $scratch cannot be created"
+    [ ! -e "$root/volumes/$scratch" ] || fail "this host has a volume named $scratch that skep did not create"
+    docker volume create --label "io.skep.drill=$name" "$scratch" > /dev/null
+    rmdir "$root/volumes/$scratch/_data"
+    try restore --verify $( (in_repository restore --help) | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') \
+        --target "$root/volumes/$scratch" "$newest"
+}
+
+# Changes whether the snapshot is good, and with that the time of the last good backup.
+reclassify() { # FROM TO
+    mv "$run/log" "$run/check"
+    retag "$newest" "$1" "$2"
+    find_newest "$name"
+    taken=$(sed -n "s/^$newest  \(.\{19\}\).*/\1/p" "$run/log")
+    (run=${run%-drill} state=$backups; if [ -n "$newest" ]; then record good "$(date -d "$taken" +%s)"; else erase good; fi)
+    mv "$run/check" "$run/log"
+}
+
+check() {
+    patience=$seconds IFS='
+'
+    run_check docker run --name "$scratch" --label "io.skep.drill=$name" --network none --no-healthcheck \
+        --sig-proxy=false --env-file "$run/env" $options
+}
+
+drill() { # [now]
+    begin "$@"
+    # A backup that is due in the same minute comes first.
+    $manual || sleep 5
+    failure='the backup cannot be awaited'
+    mkdir -p "${run%-drill}"
+    flock -n "${run%-drill}/lock" true || { echo 'waiting for the backup to end'; flock "${run%-drill}/lock" true; }
+    read_series
+    try unlock
+    find_newest "$name"
+    good=$newest
+    find_newest "$name" "$name:failed-drill"
+    [ -n "$newest" ] || fail 'the volume has no good snapshot yet'
+    failure="the volume $scratch of an earlier drill cannot be removed"
+    remove_scratch
+    ln -sfn "$scratch" "$state/scratch"
+    sync "$state"
+    copy_task
+    restore
+    echo "running the check on snapshot $newest"
+    began=$(date +%s)
+    run_command 'the check' check
+    case $status in
+    0)
+        [ "$newest" = "$good" ] || reclassify "$name:failed-drill" "$name"
+        record good "$now"
+        failure= ;;
+    # These say that the check did not start or was killed, and nothing about the snapshot.
+    12[4-7] | 137 | 143) [ $(($(date +%s) - began)) -lt "$seconds" ] || failure="the check did not end within $seconds seconds" ;;
+    *)
+        verdict=$failure
+        [ "$newest" != "$good" ] || reclassify "$name" "$name:failed-drill"
+        failure=$verdict ;;
+    esac
+}
+
+# This runs every minute, because a kill or a power loss can leave the scratch volume.
+if [ -L "$state/scratch" ]; then (mkdir -p "$run"; exec 9> "$run/lock"; ! flock -n 9 || remove_scratch || :); fi

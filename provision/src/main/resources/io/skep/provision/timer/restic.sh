@@ -1,0 +1,98 @@
+# shellcheck shell=sh disable=SC2154,SC2046,SC2086,SC2034
+# What the backup and the drill of the volume $name share. $backups is the state of the backup's timer, which has the credentials.
+# $failure is what to record if the script ends now, and each script defines clean_up.
+#
+# Only a good snapshot has the volume's name as a tag. Any other has NAME:REASON, so no command can take it for a good one. The tag
+# series:N follows the data through moves and restores, and sets a volume's snapshots apart from those of an earlier one of its name.
+
+fail() { failure=$1; exit 1; }
+containers() { docker ps --filter "volume=$name" "$@"; }
+tasks() { containers --filter "label=com.docker.swarm.service.name${service:+=$service}" "$@"; }
+
+finish() {
+    trap '' HUP INT TERM PIPE
+    set +e
+    clean_up
+    if [ -n "$failure" ]; then record failure "$failure"; else erase failure; fi
+    erase started
+    [ -n "$failure" ] || exit 0
+    # The scheduler logs only the runs that it starts.
+    if $manual && command -v logger > /dev/null; then { tail -n 20 "$run/log"; echo "$failure"; } | logger -t "skep-${run##*/}"; fi
+    echo "$failure" >&2
+    exit 1
+}
+
+begin() { # [now]
+    failure='its credentials are missing' manual=false wait=3600
+    [ "${1:-}" != now ] || { manual=true; export RESTIC_PROGRESS_FPS=0.1; }
+    : > "$run/log"
+    trap finish EXIT
+    trap 'fail "it was interrupted"' HUP INT TERM PIPE
+    record started "$$ $now"
+    # shellcheck source=/dev/null
+    topology=$(. "$backups/environment"; printf %s "$SKEP_TOPOLOGY")
+    failure='the engine does not respond'
+    root=$(docker info --format '{{.DockerRootDir}}')
+    [ -n "$root" ]
+}
+
+# Sets $series to what follows the first tag in a list of tags. A volume that skep 0.3.0 created has none.
+read_series() {
+    series=$(readlink "$root/volumes/$name/skep-series") || series=
+    series=${series:+,series:$series}
+}
+
+# Runs a command, and sets $status. Its output is also in $run/log.
+logged() {
+    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tee "$run/log"
+    status=$(cat "$run/status")
+}
+
+# Runs the user's command, whose output may be too much for the memory, and fails with its last line.
+run_command() { # DESCRIPTION COMMAND...
+    description=$1
+    shift
+    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tail -c 4000 | tail -n 20 | tee "$run/log"
+    status=$(cat "$run/status")
+    last=$(tr -cd '\n -~' < "$run/log" | grep '[^ ]' | tail -n 1 | cut -c 1-300)
+    failure="$description exited with $status${last:+: $last}"
+}
+
+# shellcheck source=/dev/null
+in_repository() { export RESTIC_CACHE_DIR="$backups/cache"; . "$backups/environment"; exec restic "$@"; }
+
+# Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes.
+try() {
+    failure="restic $1 failed" limit=$(($(date +%s) + wait))
+    while logged in_repository "$@"; [ "$status" != 0 ]; do
+        [ "$status" != 3 ] || [ "$1" != backup ] || fail 'the snapshot is incomplete, because some files could not be read'
+        if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
+            fail "restic $1: $({ grep -E '^Fatal|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
+        fi
+        sleep $((3 + $$ % 10))
+        logged in_repository unlock
+    done
+}
+
+# Sets $newest to the ID of the newest snapshot of this series that has one of these tags, if any.
+find_newest() {
+    try snapshots --no-lock --compact --host "$topology" $(for tag; do echo "--tag=$tag$series"; done) > /dev/null
+    newest=$(sed -n 's/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log" | tail -n 1)
+}
+
+# This needs the repository alone, and gives the snapshot a new ID. restic exits with 0 even if it could not write the snapshot, and
+# append-only storage keeps the old one too, so only a count tells the result.
+retag() { # SNAPSHOT FROM TO
+    wait=86400
+    count_tagged "$3"
+    before=$count
+    try tag --remove "$2" --add "$3" "$1"
+    count_tagged "$3"
+    [ "$count" -gt "$before" ] || fail "restic could not change the tags of snapshot $1"
+    wait=3600
+}
+
+count_tagged() {
+    try snapshots --no-lock --compact --host "$topology" --tag "$1" > /dev/null
+    count=$(grep -c '^[0-9a-f]\{8\}  ' "$run/log") || :
+}

@@ -1,0 +1,76 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+
+/** Says what a plan does about a volume whose data is only in its repository, or nowhere. */
+final class RestoreDiagnostics {
+
+    private RestoreDiagnostics() {}
+
+    static Diagnostic ofLostVolume(PlanContext context, Address volume) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        String loss = "No host has the data of " + context.describe(volume) + " any more";
+        boolean hasBackups = context.spec(volume.as(Kinds.BACKUP)).isPresent();
+        if (!hasBackups
+                || (survey.snapshots().containsKey(volume)
+                        && survey.newestSnapshot(volume).isEmpty())) {
+            List<Snapshot> snapshots = survey.snapshots().getOrDefault(volume, List.of());
+            return Diagnostic.error(
+                            "Volume is lost",
+                            loss
+                                    + (hasBackups
+                                            ? ", and its repository has no good snapshot of it."
+                                            : ", and it has no backup block.")
+                                    + Snapshot.describePassedOver(snapshots))
+                    .with(
+                            NextStep.manual("Unless the host can be brought back, start with an empty volume."
+                                    + (snapshots.isEmpty()
+                                            ? ""
+                                            : " `skep volume restore` with -snapshot can then fill it.")),
+                            NextStep.skep("apply", "-replace=" + volume));
+        }
+        return restore(context, volume, loss, " Later writes are lost.");
+    }
+
+    static Optional<Diagnostic> ofNewVolume(PlanContext context, Address volume, String name) {
+        String found =
+                context.describe(volume) + " is new, but its repository has snapshots of an earlier volume " + name;
+        if (DeclaredVolumeType.isRestored(context, volume)) {
+            return Optional.of(restore(context, volume, found, ""));
+        }
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        return survey.newestSnapshot(volume)
+                .map(newest -> Diagnostic.warning(
+                                "Snapshots are not restored",
+                                found + ". skep keeps them, but the first backup of the new volume becomes the newest.")
+                        .withHint("To use " + newest.describe(survey.time()) + ", run `skep volume restore " + name
+                                + " -snapshot=" + newest.id() + "` after this apply."));
+    }
+
+    private static Diagnostic restore(PlanContext context, Address volume, String reason, String cost) {
+        VolumeSurvey survey = VolumeSurvey.of(context);
+        String snapshot = survey.newestSnapshot(volume)
+                .map(newest -> newest.describe(survey.time()))
+                .orElseGet(() -> "the newest good snapshot, whose age is not known ("
+                        + survey.failures().getOrDefault(volume, "the repository was not read") + ")");
+        return Diagnostic.warning(
+                        "Volume is restored from a backup",
+                        reason + ". This plan restores " + snapshot + "." + cost
+                                + Snapshot.describePassedOver(survey.snapshots().getOrDefault(volume, List.of()))
+                                + BackupSpec.of(context.spec(volume.as(Kinds.BACKUP))
+                                                .orElse(Entries.NONE))
+                                        .describeDump())
+                .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
+                        + ".");
+    }
+}
