@@ -1,26 +1,38 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Selects the resources that a plan covers.
  *
- * <p>With {@code -target}, these are the targets, their dependencies, and the dependents that must be destroyed before
- * any of those can be. With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
+ * <p>With {@code -target}, these are the targets, their dependencies, and the dependents that cannot outlive one of those that is
+ * destroyed or replaced (guarantee 20). With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
  * any of their dependencies that would otherwise be destroyed.
  */
 final class TargetSelection {
@@ -53,8 +65,8 @@ final class TargetSelection {
     static SortedSet<Address> select(PlanInputs inputs, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
         SortedSet<Address> allAddresses = inputs.addresses();
         PlanOptions options = inputs.options();
-        SortedSet<Address> targets = AddressMatcher.match(options.targets(), "target", allAddresses, diagnostics);
-        SortedSet<Address> excluded = AddressMatcher.match(options.excludes(), "exclude", allAddresses, diagnostics);
+        SortedSet<Address> targets = match(inputs, options.targets(), "target", diagnostics);
+        SortedSet<Address> excluded = match(inputs, options.excludes(), "exclude", diagnostics);
         SortedSet<Address> selected = allAddresses;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
             diagnostics.add(Diagnostic.error(
@@ -67,7 +79,35 @@ final class TargetSelection {
         }
         checkReplacementsSelected(
                 AddressMatcher.match(options.replaces(), "replace", allAddresses, diagnostics), selected, diagnostics);
+        if (options.isPartial() && !options.isStateOnly()) {
+            new OmittedDependents(inputs, changes, selected).warning().ifPresent(diagnostics::add);
+        }
         return selected;
+    }
+
+    /** A stack is no resource, so its address, or that of its module, stands for those that it declares. */
+    private static SortedSet<Address> match(
+            PlanInputs inputs, List<String> patterns, String option, Diagnostics diagnostics) {
+        SortedSet<Address> addresses = inputs.addresses();
+        List<DeclaredBlock> stacks = inputs.directives().blocks().stream()
+                .filter(block -> !patterns.isEmpty()
+                        && block.type() instanceof BlockType.Generating
+                        && !OpaqueValues.containsUnknown(block.name()))
+                .toList();
+        SortedMap<Address, Address> stackOf = new TreeMap<>();
+        addresses.forEach(address -> stacks.stream()
+                .filter(stack -> stack.instanceOf(address, inputs.latestSpec(address))
+                        .filter(instance ->
+                                instance.unquotedKey().equals(stack.address().unquotedKey()))
+                        .isPresent())
+                .findFirst()
+                .ifPresent(stack -> stackOf.put(address, stack.address())));
+        SortedSet<Address> candidates = new TreeSet<>(addresses);
+        candidates.addAll(stackOf.values());
+        SortedSet<Address> found = AddressMatcher.match(patterns, option, candidates, diagnostics);
+        addresses.removeIf(
+                address -> !found.contains(stackOf.getOrDefault(address, address)) && !found.contains(address));
+        return addresses;
     }
 
     private static void checkReplacementsSelected(
@@ -90,8 +130,13 @@ final class TargetSelection {
                 inputs.desired(address).ifPresent(resource -> queue.addAll(resource.dependencies()));
                 if (isRemoved(address) && !dependentsOutlive(address)) {
                     dependents.getOrDefault(address, new TreeSet<>()).stream()
-                            .filter(this::isRemoved)
+                            .filter(dependent -> goesWith(dependent, address))
                             .forEach(queue::add);
+                }
+                // A backup is part of its volume's block, and fails on a host that the volume has left.
+                if (address.is(Kinds.VOLUME)
+                        && (targets.contains(address) || !(changes.get(address) instanceof Change.NoOp))) {
+                    queue.add(address.as(Kinds.BACKUP));
                 }
             }
         }
@@ -115,6 +160,23 @@ final class TargetSelection {
         TreeSet<Address> selected = new TreeSet<>(allAddresses);
         selected.removeAll(omitted);
         return selected;
+    }
+
+    /** Returns whether a dependent must be in the plan that destroys or replaces one of its dependencies. */
+    private boolean goesWith(Address dependent, Address dependency) {
+        if (!(changes.get(dependent) instanceof Change.Replace replace)) {
+            return isRemoved(dependent)
+                    && !(Kinds.isFromProvider(dependent.kind()) && changes.get(dependency) instanceof Change.Replace);
+        }
+        ResourceType type = inputs.types().of(dependent);
+        Stream<Resource> stored = inputs.stored(dependent).stream()
+                .map(state -> new Resource(dependent, state.spec(), state.dependencies(), ""));
+        return Stream.concat(inputs.desired(dependent).stream(), stored)
+                        .anyMatch(resource -> type.coupling(resource, dependency) == Coupling.REPLACED)
+                || Diffing.of(type)
+                        .inducedDifferences(replace.after(), Objects.requireNonNull(changes.get(dependency)))
+                        .stream()
+                        .anyMatch(Difference::forcesReplacement);
     }
 
     private boolean dependentsOutlive(Address address) {
