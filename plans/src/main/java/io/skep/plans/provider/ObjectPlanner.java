@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.ResourceState;
-import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ObjectView;
@@ -88,13 +87,8 @@ final class ObjectPlanner {
         return decision(new Change.Create(address, view.shown(planned), false), view, planned, providerSpec);
     }
 
-    /** A create began and left no result. One that failed has no pending serial. */
     private boolean mayBeOrphan() {
-        return question.stored()
-                .filter(stored -> stored.status() == ResourceStatus.CREATING
-                        && stored.pendingSerial() > 0
-                        && ProviderObject.in(stored.outputs()).isEmpty())
-                .isPresent();
+        return question.stored().filter(ResourceState::mayBeOrphan).isPresent();
     }
 
     private Optional<ProviderObject> observedObject() {
@@ -243,6 +237,18 @@ final class ObjectPlanner {
             return ProviderType.refuseUnencrypted(question);
         }
         boolean creates = !(change instanceof Change.Update);
+        if (creates
+                && !(change instanceof Change.NoOp)
+                && question.deposed().stream().anyMatch(ResourceState::mayBeOrphan)
+                && !question.requested().equals(Optional.of(Change.Cause.REQUESTED))) {
+            return ProviderType.refuse(
+                    question,
+                    "Possible orphan",
+                    "an earlier apply was interrupted while the provider created its replacement, so that may exist without skep knowing its ID",
+                    List.of(NextStep.manual(
+                            "Look for the new object, and remove it by hand if it exists. Then apply with "
+                                    + Command.quote("-replace=" + address) + ".")));
+        }
         return new Decision(
                 change,
                 ProviderType.plannedOutputs(new ObjectView(view.schema(), List.of(question.spec())), planned),
@@ -264,7 +270,9 @@ final class ObjectPlanner {
                     new Change.Forget(address, "its creation was interrupted, and its ID is unknown"),
                     List.of(Diagnostic.warning(
                                     "Possible orphan",
-                                    address
+                                    (address.isDeposed()
+                                                    ? "A replacement of " + address.withoutDeposedSuffix()
+                                                    : address)
                                             + " may exist: an earlier apply was interrupted while the provider created it. skep cannot destroy it.")
                             .withHint("Look for the object, and remove it by hand.")));
         }

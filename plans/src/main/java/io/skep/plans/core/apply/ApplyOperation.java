@@ -17,6 +17,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.state.UnfinishedReplacements;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -231,6 +232,9 @@ public final class ApplyOperation {
         private void recordEnd(JournalWriter writer, PlanExecutor.ExecutionResult result) {
             List<JournalEntry> last =
                     new ArrayList<>(isComplete(result) ? entries.outputEntries(writer.state()) : List.of());
+            if (!isComplete(result)) {
+                last.addAll(UnfinishedReplacements.undo(writer.state(), Set.of()));
+            }
             last.addAll(entries.passiveEntries(writer.state(), json));
             last.add(new JournalEntry.Closed(
                     isComplete(result) ? "complete" : wasInterrupted(result) ? "stopped" : "failed"));

@@ -66,11 +66,7 @@ public record PlanInputs(
 
     /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */
     public Address nextDeposedAddress(Address address) {
-        int number = 1;
-        while (state.resources().containsKey(address.deposed(number))) {
-            number++;
-        }
-        return address.deposed(number);
+        return state.nextDeposedAddress(address);
     }
 
     /** Returns the observed state of a resource, with secrets masked. */

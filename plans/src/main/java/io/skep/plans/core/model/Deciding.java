@@ -29,6 +29,7 @@ public interface Deciding {
      * @param declared the resource as the topology declares it, if it does
      * @param spec its spec, with what this plan determines resolved
      * @param specs the same for its dependencies
+     * @param deposed its deposed instances
      * @param requested why it must be replaced even if nothing differs
      * @param dependencyChanges whether it is a data source that must wait for a change to a dependency
      * @param removal the change that the planner proposes for a resource that is not declared
@@ -39,6 +40,7 @@ public interface Deciding {
             Entries spec,
             Map<Address, Entries> specs,
             Optional<ResourceState> stored,
+            List<ResourceState> deposed,
             Observed observed,
             Lifecycle lifecycle,
             Optional<Change.Cause> requested,

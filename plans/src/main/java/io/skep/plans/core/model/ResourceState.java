@@ -44,6 +44,11 @@ public record ResourceState(
         return status != ResourceStatus.SETTLED;
     }
 
+    /** Returns whether a provider's create began and left no result. One that failed has no pending serial. */
+    public boolean mayBeOrphan() {
+        return status == ResourceStatus.CREATING && pendingSerial > 0 && !Deciding.hasObject(outputs);
+    }
+
     /** Returns a copy with the given outputs merged in. A null value removes an output. */
     public ResourceState mergeOutputs(Entries newOutputs) {
         return new ResourceState(address, spec, outputs.updatedWith(newOutputs), dependencies, status, pendingSerial);

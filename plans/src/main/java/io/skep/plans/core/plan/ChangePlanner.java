@@ -144,6 +144,7 @@ final class ChangePlanner {
                 specs.getOrDefault(address, Entries.NONE),
                 Collections.unmodifiableMap(specs),
                 inputs.stored(address),
+                inputs.state().deposed(address),
                 inputs.observed(address),
                 lifecycle,
                 requestedReplacement(address, lifecycle),

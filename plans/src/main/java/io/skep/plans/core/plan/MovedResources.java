@@ -9,6 +9,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.core.state.UnfinishedReplacements;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -35,7 +36,18 @@ import org.jspecify.annotations.Nullable;
 record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> diagnostics) {
 
     static MovedResources of(Topology topology, State state, ResourceTypes types) {
-        return new MoveResolver(topology, state, types).resolve();
+        // An apply does this when it ends, unless it is killed. An import names the successor itself.
+        List<JournalEntry> entries = new ArrayList<>(UnfinishedReplacements.undo(
+                state,
+                topology.directives().imports().keySet().stream()
+                        .filter(address -> state.resource(address).isEmpty())
+                        .collect(Collectors.toSet())));
+        StateBuilder restored = new StateBuilder(state);
+        entries.forEach(entry -> restored.apply(state.serial(), entry));
+        MovedResources moved =
+                new MoveResolver(topology, entries.isEmpty() ? state : restored.build(), types).resolve();
+        entries.addAll(moved.entries());
+        return new MovedResources(moved.state(), entries, moved.diagnostics());
     }
 
     private static final class MoveResolver {
@@ -127,7 +139,8 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 }
                 builder.resource(current)
                         .filter(candidate -> !hasSameName(candidate, desired))
-                        .ifPresent(_ -> move(builder, entries, current, nextDeposedAddress(builder, current)));
+                        .ifPresent(_ ->
+                                move(builder, entries, current, builder.build().nextDeposedAddress(current)));
                 if (builder.resource(current).isEmpty()) {
                     move(builder, entries, deposed, current);
                 }
@@ -138,14 +151,6 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             return Naming.of(types.of(desired.address()))
                     .coexistenceConflict(desired.address(), stored.spec(), desired.spec())
                     .isPresent();
-        }
-
-        private static Address nextDeposedAddress(StateBuilder builder, Address current) {
-            int number = 1;
-            while (builder.resource(current.deposed(number)).isPresent()) {
-                number++;
-            }
-            return current.deposed(number);
         }
 
         private void move(StateBuilder builder, List<JournalEntry> entries, Address from, Address to) {

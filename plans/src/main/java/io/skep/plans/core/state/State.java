@@ -7,6 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,5 +81,24 @@ public record State(
                     + "\" } in the topology, or destroy it under that name before you rename it.");
         }
         return new Ownership(topologyName, lineage);
+    }
+
+    /** Returns the deposed instances of a resource. */
+    public List<ResourceState> deposed(Address address) {
+        Address first = address.block().deposed(0);
+        return resources.tailMap(first).values().stream()
+                .takeWhile(
+                        other -> other.address().withoutDeposedSuffix().block().equals(address.block()))
+                .filter(other -> other.address().key().equals(address.key()))
+                .toList();
+    }
+
+    /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */
+    public Address nextDeposedAddress(Address address) {
+        int number = 1;
+        while (resources.containsKey(address.deposed(number))) {
+            number++;
+        }
+        return address.deposed(number);
     }
 }
