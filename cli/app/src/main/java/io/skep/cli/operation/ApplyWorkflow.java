@@ -148,7 +148,7 @@ public final class ApplyWorkflow {
         session.reporter().hint(incompleteSummary(result, elapsed));
         List<String> resume =
                 new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
-        resume.addAll(session.options().arguments(plan.variables().keySet()));
+        resume.addAll(session.options().toResume(plan, result));
         adviseResuming(session, result, new NextStep.RunSkep(resume));
         return result.interrupted()
                 ? ExitCode.INTERRUPTED

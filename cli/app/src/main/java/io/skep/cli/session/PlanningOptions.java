@@ -1,7 +1,10 @@
 package io.skep.cli.session;
 
+import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.PlanOptions.Mode;
+import io.skep.plans.core.plan.PendingReplacements;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import java.nio.file.Path;
@@ -117,15 +120,21 @@ public final class PlanningOptions {
      * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
     public String toArguments(Set<String> nonSensitive) {
-        return joinQuoted(arguments(nonSensitive));
+        return joinQuoted(arguments(nonSensitive, replaces));
     }
 
-    /** Like {@link #toArguments}, but not quoted or joined. */
-    public List<String> arguments(Set<String> nonSensitive) {
+    /** Returns the arguments that resume an apply, not quoted or joined. */
+    public List<String> toResume(Plan plan, ApplyResult result) {
+        return arguments(
+                plan.variables().keySet(),
+                new PendingReplacements(plan, result.state(), result.completed()).among(replaces));
+    }
+
+    private List<String> arguments(Set<String> nonSensitive, List<String> toReplace) {
         List<String> args = new ArrayList<>();
         targets.forEach(address -> args.add("-target=" + address));
         excludes.forEach(address -> args.add("-exclude=" + address));
-        replaces.forEach(address -> args.add("-replace=" + address));
+        toReplace.forEach(address -> args.add("-replace=" + address));
         if (refreshOnly) {
             args.add("-refresh-only");
         }
