@@ -11,6 +11,7 @@ import io.skep.plans.provider.object.ProposedValues;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.provider.protocol.ProviderClient.Reply;
+import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -78,6 +79,11 @@ record ApplyObject(
         Reply result = session.client().apply(context, session.type(), prior, again, config);
         result.warnings().forEach(warning -> context.progress("warning: " + warning));
         if (!(result.value() instanceof Entries)) {
+            // A provider that cancels its request does not know whether the server has acted on it.
+            if (creates && session.client().wasStopped()) {
+                throw RemoteException.outcomeUnknown(session.writer() + " was stopped before it returned the object: "
+                        + String.join("; ", result.errors()));
+            }
             result.orThrow();
             throw RemoteException.outcomeUnknown(
                     session.writer() + " reported success but returned no object, which is a bug in the provider");
@@ -88,8 +94,19 @@ record ApplyObject(
                     .ifPresent(path -> errors.add(session.writer() + " applied another value for " + path
                             + " than it planned, which is a bug in the provider"));
         }
-        Entries outputs = session.object(result, creates && !errors.isEmpty())
+        // An older SDK may fill a sensitive attribute that it planned as empty. The object is kept, but not that value.
+        Value storable = context.service(Providers.class).canStoreSecrets()
+                ? result.value()
+                : ObjectView.withoutSensitive(schema, result.value());
+        Entries outputs = session.object(result.withValue(storable), creates && !errors.isEmpty())
                 .toOutputs(view, creates ? ProviderObject.createdBy(context.stepId(), earlier) : earlier);
+        if (!storable.equals(result.value())) {
+            errors.add(session.writer()
+                    + " returned a sensitive value that it did not plan, and the state is not encrypted, so " + address
+                    + " is stored without that value");
+            throw new PartialResultException(String.join("; ", errors), outputs)
+                    .advising(NextStep.of(ProviderType.encryptionRequired(address.toString())));
+        }
         if (!errors.isEmpty()) {
             throw new PartialResultException(String.join("; ", errors), outputs);
         }

@@ -47,6 +47,15 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
                     TEXT.with(Trait.OPTIONAL, Trait.COMPUTED)))
             .with(Trait.NESTED);
 
+    /** Like an older SDK, an update of a {@code fake_account} fills the sensitive {@code token} that it planned as null. */
+    private static final ValueSchema ACCOUNT = ValueSchema.object(Map.of(
+                    "id", TEXT.with(Trait.COMPUTED),
+                    "name", TEXT.with(Trait.REQUIRED),
+                    "value", TEXT.with(Trait.OPTIONAL),
+                    "target", TEXT.with(Trait.OPTIONAL),
+                    "token", TEXT.with(Trait.OPTIONAL, Trait.SENSITIVE)))
+            .with(Trait.NESTED);
+
     private final SortedMap<String, Entries> objects = new TreeMap<>();
     private final List<String> changes = new ArrayList<>();
     private final Fate fate;
@@ -55,6 +64,8 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     private String failingName = "";
     private Value configuration = Value.NOTHING;
     private int lastId;
+    private String rejectedName = "";
+    private boolean stopped;
 
     public FakeCloudProvider(Fate fate) {
         this.fate = fate;
@@ -78,6 +89,21 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     /** Makes the change of an object with this name take effect, and then report an error. */
     public void failHalfway(String name) {
         failingName = name;
+    }
+
+    /** Makes the create of an object with this name fail without any effect. */
+    public void reject(String name) {
+        rejectedName = name;
+    }
+
+    /** Makes the provider count as asked to stop. */
+    public void stop() {
+        stopped = true;
+    }
+
+    @Override
+    public boolean wasStopped() {
+        return stopped;
     }
 
     public void install(String newVersion, long newSchemaVersion) {
@@ -115,6 +141,9 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
 
     @Override
     public Optional<TypeSchema> type(String name, boolean data) {
+        if (name.equals("fake_account")) {
+            return Optional.of(new TypeSchema(name, schemaVersion, ACCOUNT));
+        }
         return Optional.of(new TypeSchema(name, schemaVersion, BLOCK))
                 .filter(_ -> name.equals(TYPE) || name.startsWith("fake_volume"));
     }
@@ -158,7 +187,7 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
 
     @Override
     public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
-        Value planned = prior instanceof Nothing ? ProposedValues.assume(BLOCK, proposed) : proposed;
+        Value planned = prior instanceof Nothing ? ProposedValues.assume(type.block(), proposed) : proposed;
         return new Reply(planned, "", List.of(List.of("name"), List.of("target")), false, List.of(), List.of());
     }
 
@@ -174,16 +203,24 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
         } catch (RemoteException e) {
             return failure(prior, String.valueOf(e.getMessage()));
         }
+        if (prior instanceof Nothing && name.equals(rejectedName)) {
+            return failure(prior, "the name is not allowed");
+        }
         changes.add(change);
         String id = prior instanceof Nothing ? "id" + ++lastId : text(prior, "id");
         Value result = planned.value() instanceof Entries entries
-                ? ((Entries) ProposedValues.withoutUnknown(BLOCK, entries)).with("id", Values.text(id))
+                ? ((Entries) ProposedValues.withoutUnknown(type.block(), entries)).with("id", Values.text(id))
                 : Value.NOTHING;
         objects.compute(id, (_, _) -> result instanceof Entries entries ? entries : null);
         try {
             fate.after("provider", change);
         } catch (RemoteException e) {
             throw RemoteException.outcomeUnknown("the provider crashed", e);
+        }
+        if (type.block().equals(ACCOUNT) && change.startsWith("update")) {
+            Entries filled = ((Entries) result).with("token", Values.text("unplanned-secret"));
+            objects.put(id, filled);
+            return new Reply(filled, "", List.of(), true, List.of(), List.of());
         }
         return name.equals(failingName) ? failure(result, "it never became ready") : Reply.of(result);
     }

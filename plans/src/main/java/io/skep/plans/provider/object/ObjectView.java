@@ -70,6 +70,16 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
                 || usesSensitive(schema, object);
     }
 
+    /** Returns an object with null in place of each value that the schema calls sensitive. */
+    public static Value withoutSensitive(ValueSchema schema, Value object) {
+        if (!usesSensitive(schema, object)) {
+            return object;
+        }
+        return schema.is(Trait.SENSITIVE)
+                ? Value.NOTHING
+                : schema.map(object, (_, inner, part) -> withoutSensitive(inner, part));
+    }
+
     /** Returns a spec in which plain values of sensitive attributes are secrets. */
     public static Value markSensitive(ValueSchema schema, Value spec) {
         if (schema.is(Trait.SENSITIVE) || schema.is(Trait.WRITE_ONLY)) {

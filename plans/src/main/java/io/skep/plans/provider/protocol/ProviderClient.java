@@ -73,4 +73,9 @@ public interface ProviderClient {
 
     /** Returns false once the provider has exited or missed a deadline. */
     boolean isResponsive();
+
+    /** Returns whether the provider was asked to stop, which cancels all of its running calls. */
+    default boolean wasStopped() {
+        return false;
+    }
 }

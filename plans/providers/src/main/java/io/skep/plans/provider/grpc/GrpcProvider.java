@@ -148,6 +148,11 @@ record GrpcProvider(Program program, PluginSchema schema, PluginChannel channel)
         return channel.isResponsive();
     }
 
+    @Override
+    public boolean wasStopped() {
+        return channel.wasStopped();
+    }
+
     /** Every request about a type starts with its name, followed by its values. */
     private ProtoMessage request(TypeSchema type, Value... values) {
         ProtoMessage request = ProtoMessage.EMPTY.with(1, type.name());

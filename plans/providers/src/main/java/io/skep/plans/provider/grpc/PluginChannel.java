@@ -57,6 +57,7 @@ final class PluginChannel {
     private final int protocol;
     private final ManagedChannel channel;
     private volatile boolean missedDeadline;
+    private volatile boolean stopped;
 
     PluginChannel(Program program, PluginProcess process, PluginProcess.Handshake handshake) {
         this.program = program;
@@ -90,6 +91,10 @@ final class PluginChannel {
         return protocol;
     }
 
+    boolean wasStopped() {
+        return stopped;
+    }
+
     boolean isResponsive() {
         return process.isAlive() && !missedDeadline;
     }
@@ -111,6 +116,7 @@ final class PluginChannel {
         try {
             return await(name, answer, program.applyTimeout(), true);
         } catch (InterruptedException _) {
+            stopped = true;
             progress.accept("asking the provider to stop");
             var _ = send(method(protocol == 5 ? "Stop" : "StopProvider"), ProtoMessage.EMPTY);
             return await(name, answer, STOP_TIMEOUT, true);
