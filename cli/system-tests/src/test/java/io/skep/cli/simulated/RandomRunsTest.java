@@ -104,6 +104,11 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_with_protected_blocks_targets_and_failed_creates() throws Exception {
+        runSeries(new Series("protecting", ProtectionScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }

@@ -230,7 +230,7 @@ public record TopologyShape(
         text.append(render(SettingScenarios.EVERY_KIND, "host_settings"))
                 .append(render(SettingScenarios.RESTARTING, "restarting_file"))
                 .append(render(SettingScenarios.REBOOTING, "rebooting_file"));
-        text.append(ProviderScenarios.render(this));
+        text.append(ProviderScenarios.render(this)).append(ProtectionScenarios.render(this));
         if (managerCount() > 0) {
             text.append("swarm {\n");
             for (String key : List.of("autolock", "task_history_limit")) {

@@ -7,6 +7,7 @@ import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.invariants.AccurateHealthReports;
 import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulated.invariants.ProtectionHolds;
 import io.skep.cli.simulated.invariants.VolumesComplete;
 import io.skep.cli.simulation.SimulationHarness.RunResult;
 import io.skep.drivers.HostTag;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -289,6 +291,40 @@ class InvariantViolationsTest {
             assertThat(new AccurateHealthReports().findViolation(harness, disturbed))
                     .isEmpty();
         }
+    }
+
+    /** The run is judged as if it had had another topology or other options. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            :kept=object :instances=1 :guard=false  | :guard=true              | the protected
+            :kept=host :instances=1 :guard=false    | :guard=true              | the protected
+            :kept=volume :instances=1 :guard=false  | :guard=true              | the protected
+            :kept=service :instances=1 :guard=false | :guard=true              | the protected
+            :kept=network :instances=1 :guard=false | :guard=true              | the protected
+            :chain=2                                | :target=fake_object.base | -target=
+            :page=2                                 | :page=1                  | fake_object.page was destroyed
+            """)
+    void detects_a_loss_that_protection_targets_or_an_undone_edit_rule_out(String edit, String claim, String expected)
+            throws InterruptedException {
+        ProtectionHolds invariant = new ProtectionHolds();
+        String first =
+                APPLY.argument() + " :chain=1 :page=1 " + (edit.startsWith(":kept") ? edit + " :instances=2" : "");
+        assertThat(invariant.findViolation(harness, harness.perform(Operation.apply(TopologyShape.parse(first)))))
+                .isEmpty();
+        RunResult run = harness.perform(Operation.apply(TopologyShape.parse(first + " " + edit)));
+        RunResult claimed = new RunResult(
+                run.operation(),
+                Optional.of(TopologyShape.parse(first + " " + edit + " " + claim)),
+                run.priorState(),
+                run.plan(),
+                List.of(),
+                run.applyResult(),
+                run.failure(),
+                run.startedSteps(),
+                run.duration(),
+                false);
+
+        assertThat(invariant.findViolation(harness, claimed)).get().asString().startsWith(expected);
     }
 
     @Test

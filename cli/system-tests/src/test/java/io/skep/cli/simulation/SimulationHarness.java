@@ -295,6 +295,7 @@ public final class SimulationHarness implements AutoCloseable {
             throws InterruptedException {
         aim = shape.map(desired -> desired.setting("aim")).orElse("");
         current = operation;
+        provider.reject(shape.map(desired -> desired.setting("reject")).orElse(""));
         if (aim.isEmpty()) {
             startFaults();
         }

@@ -114,7 +114,8 @@ public final class ImpactIsUpperBound implements Invariant {
     }
 
     private static boolean isAbout(Address address, String service) {
-        return address.withoutDeposedSuffix().equals(Address.of("service", service));
+        return address.is("service")
+                && address.withoutDeposedSuffix().dashedName().equals(service);
     }
 
     private static Map<String, RunningTask> runningTasks(SimulationHarness harness) {

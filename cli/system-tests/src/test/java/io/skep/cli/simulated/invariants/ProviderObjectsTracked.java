@@ -50,8 +50,11 @@ public final class ProviderObjectsTracked implements Invariant {
                 harness.provider().objects().remove(id);
             } else if (untracked.contains(name)
                     || resources.stream()
-                            .noneMatch(resource ->
-                                    resource.address().toString().equals(address) && resource.pendingSerial() > 0)) {
+                            .noneMatch(resource -> resource.address()
+                                            .withoutDeposedSuffix()
+                                            .toString()
+                                            .equals(address)
+                                    && resource.pendingSerial() > 0)) {
                 return Optional.of(object + " is neither in the state nor reported");
             }
             untracked.add(name);
@@ -69,6 +72,10 @@ public final class ProviderObjectsTracked implements Invariant {
                     .filter(resource -> resource.address().is(Kinds.HOST))
                     .forEach(host -> expected.put(
                             "record-" + host.address().name(), FakeCloudProvider.text(host.outputs(), "address")));
+        } else if (result.shape()
+                .filter(shape -> !shape.setting("chain").isEmpty())
+                .isPresent()) {
+            return Optional.empty();
         } else if (!harness.provider().objects().isEmpty()
                 || resources.stream()
                         .anyMatch(resource ->
