@@ -93,6 +93,11 @@ record ContainerInspection(
         return name.replaceFirst("^/", "").replaceFirst("(\\.[a-z0-9]{25})+$", "");
     }
 
+    /** Returns whether this is the idle container of a declared volume, which must start at boot and has no health to check. */
+    boolean isKeeper() {
+        return name.matches("/skep-keeper-\\d+") && host.networkMode().equals("none");
+    }
+
     boolean runsAsRoot() {
         return List.of("", "0", "root").contains(user.split(":", 2)[0]);
     }
@@ -152,7 +157,7 @@ record ContainerInspection(
     boolean exceedsRestartLimit() {
         long maxRetries = host.restartPolicy().maxRetries();
         return switch (host.restartPolicy().name()) {
-            case "always", "unless-stopped" -> true;
+            case "always", "unless-stopped" -> !isKeeper();
             case "on-failure" -> maxRetries == 0 || maxRetries > MAX_RESTARTS;
             default -> false;
         };

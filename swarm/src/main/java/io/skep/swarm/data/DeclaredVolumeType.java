@@ -75,12 +75,16 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
             VolumeCopy copy = location.newest().get();
             boolean outdated = !location.gates().contains(copy.host())
                     && location.gates().stream().anyMatch(host -> VolumeLocation.isGone(context, host));
-            return present(
+            Observed.Present present = present(
                     target,
                     copy.host(),
                     name,
                     location.isActive() ? Status.ACTIVE : outdated ? Status.OUTDATED : Status.INACTIVE,
                     VolumeOutputs.toStored(context, copy, location.generation()));
+            return location.isUnkept()
+                    ? new Observed.Present(
+                            present.values().with(LocalVolumeSpec.KEEPER, Values.text("missing")), present.outputs())
+                    : present;
         } else if (!location.failures().isEmpty()) {
             // The plan may be the way to give that host up.
             Address silent = location.failures().firstKey();
@@ -114,7 +118,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return new Observed.Absent();
     }
 
-    private static Observed present(RefreshTarget target, Address host, String name, Status status, Entries outputs) {
+    private static Observed.Present present(RefreshTarget target, Address host, String name, Status status, Entries outputs) {
         // A reference has two spellings.
         Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
                 .filter(spec -> LocalVolumeSpec.ifLocal(spec)
@@ -142,6 +146,24 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return isLocal(resource.spec()) ? Coupling.ORDER : super.coupling(resource, dependency);
+    }
+
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        return observed.get(LocalVolumeSpec.KEEPER) instanceof Value.Text state
+                ? Stream.concat(
+                                differences.stream(),
+                                Stream.of(new Difference(LocalVolumeSpec.KEEPER, state, Values.text("running"), false)))
+                        .toList()
+                : differences;
+    }
+
+    @Override
+    public List<Step> stepsBeforeForgetting(Change.Forget forget, PlanContext context) {
+        return LocalVolumeSpec.before(context, forget.address()).stream()
+                .filter(volume -> Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED).contains(volume.status()))
+                .<Step>map(volume -> new RemoveKeeper(forget.address(), volume.hostAddress(), volume.name()))
+                .toList();
     }
 
     /** A node that joins again has lost the gate, and a host that is replaced the data. */
@@ -255,6 +277,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 PlaceVolume.class,
                 "RestoreVolume",
                 RestoreVolume.class,
+                "RemoveKeeper",
+                RemoveKeeper.class,
                 "RemoveLocalVolume",
                 RemoveLocalVolume.class));
         return classes;

@@ -37,6 +37,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return ROOT + name + "/_data/data";
     }
 
+    /** Returns the path of the file that says that a volume's keeper does not run. */
+    public static String unkeptFile(String name) {
+        return ROOT + name + "/unkept";
+    }
+
     private static String marker(String name) {
         return ROOT + name + "/skep-copy";
     }
@@ -60,7 +65,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     private String answer(String action, String name, List<String> arguments) {
         String incoming = dataFile(name + ".incoming");
         String run = "/run/skep-volumes/" + name;
+        if (Set.of("mark", "keep", "commit", "retire", "erase").contains(action)) {
+            files.read(unkeptFile(name)).ifPresent(_ -> files.write(unkeptFile(name), Optional.empty()));
+        }
         switch (action) {
+            case "release" -> files.write(unkeptFile(name), Optional.of(""));
             case "read", "measure" -> {
                 return describe(name, action.equals("measure"));
             }
@@ -99,7 +108,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                 files.write(incoming, Optional.empty());
                 files.read(marker(name)).ifPresent(_ -> remove(name));
             }
-            case "key", "flush", "stop" -> {}
+            case "keep", "key", "flush", "stop" -> {}
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
         }
         return "";
@@ -108,7 +117,8 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
     private String describe(String name, boolean measure) {
         Optional<String> data = files.read(dataFile(name));
         String answer = files.read(marker(name))
-                .map(generation -> "=generation " + generation + "\n")
+                .map(generation -> "=generation " + generation + "\n"
+                        + (files.read(unkeptFile(name)).isPresent() ? "=unkept \n" : ""))
                 .orElseGet(() -> data.map(text -> "=driver local\n" + (text.isEmpty() ? "" : "=unmarked \n"))
                         .orElse(""));
         return !measure

@@ -127,6 +127,11 @@ public record VolumeLocation(
         return newest.filter(copy -> gates.equals(Set.of(copy.host()))).isPresent();
     }
 
+    /** Returns whether tasks can use the newest copy, but nothing keeps the engine from pruning it. */
+    boolean isUnkept() {
+        return isActive() && newest.map(answers::get).filter(answer -> answer.has("unkept")).isPresent();
+    }
+
     /** Returns the complete copies on other hosts than this one. */
     List<VolumeCopy> copiesBeside(Address host) {
         return answers.keySet().stream()

@@ -65,6 +65,10 @@ final class VolumeMove {
         if (transfers.isEmpty()) {
             if (start && !active) {
                 gate.open(sources());
+            } else {
+                for (VolumeCopy source : sources()) {
+                    source.run(context, "keep");
+                }
             }
             retireSources();
             gate.await(start && !active ? awaited : List.of(), host);

@@ -199,7 +199,8 @@ final class ServiceForecast {
         return !mounted.isEmpty()
                 && context.addresses(Kinds.VOLUME).stream()
                         .filter(volume -> !(context.change(volume) instanceof Change.NoOp
-                                || context.change(volume) instanceof Change.Forget))
+                                || context.change(volume) instanceof Change.Forget
+                                || LocalVolumeSpec.onlyStartsKeeper(context.change(volume))))
                         .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
                         .anyMatch(volume -> mounted.contains(volume.name())
                                 && volume.status() != LocalVolumeSpec.Status.UNDECLARED);

@@ -1,6 +1,7 @@
 package io.skep.swarm.volume;
 
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -26,6 +27,9 @@ import java.util.TreeMap;
 public record LocalVolumeSpec(Optional<String> host, String name, Status status) {
 
     public static final String STATUS = "status";
+
+    /** The observed value that an active volume has only if the container that protects it from pruning does not run. */
+    public static final String KEEPER = "keeper";
 
     private static final String GATE_PREFIX = "io.skep.volume.";
     private static final SpecReader<LocalVolumeSpec> READER = SpecReader.of(LocalVolumeSpec.class);
@@ -78,6 +82,12 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
                                 : context.spec(address))
                         .flatMap(spec -> ifLocal(spec.with(STATUS, Status.UNREACHABLE.toValue())));
         };
+    }
+
+    /** Returns whether a change of a volume only starts its keeper, which the services do not notice. */
+    public static boolean onlyStartsKeeper(Change change) {
+        return change instanceof Change.Update update
+                && update.differences().stream().map(Difference::path).toList().equals(List.of(KEEPER));
     }
 
     public Address hostAddress() {

@@ -21,11 +21,44 @@ generation() { readlink "$1/skep-copy" || :; }
 has_data() { [ -n "$(find "$volume/_data" -mindepth 1 2> /dev/null | head -n 1)" ]; }
 bytes() { if [ -d "$1" ]; then echo $(($(du -sk "$1" 2> /dev/null | cut -f 1) * 1024)); else echo 0; fi; }
 flush() { sync -f "$root" 2> /dev/null || sync; }
-containers() { docker ps --filter "volume=$name" "$@"; }
-tasks() { containers --quiet --filter label=com.docker.swarm.task; }
+tasks() { docker ps --quiet --filter "volume=$name" --filter label=com.docker.swarm.task; }
+keepers() { docker ps --quiet --filter "label=io.skep.keeper=$name" "$@"; }
 # shellcheck disable=SC2016 # a Go template
 labels() { docker volume inspect --format '{{range $key, $value := .Labels}}--label={{$key}}={{$value}}{{println}}{{end}}' "$1" 2> /dev/null || :; }
 newer() { if find "$1" -cnewer "$1" > /dev/null 2>&1; then find . -cnewer "$@"; else find . -newer "$@"; fi; }
+
+# Prints each running container that mounts the volume, except the keeper, and its service.
+users() {
+    all=$(docker ps --filter "volume=$name" --format '{{.Names}} {{.Label "com.docker.swarm.service.name"}}') || return
+    printf %s "$all" | sed '/^skep-keeper-[0-9]* $/d'
+}
+
+# The engine removes or prunes any volume that no container refers to, and prunes any container that does not run. So an idle
+# container, the keeper, mounts the volume. Its image is the host's own shell, because there may be no registry. Its name leaves
+# out the volume's, so that `docker ps --filter name=db` still finds only the service's tasks.
+keep() {
+    [ -z "$(keepers --filter status=running)" ] || return 0
+    release
+    shell=$(command -v sh)
+    for each in "$shell" $(ldd "$shell" 2> /dev/null | grep -o '/[^ ]*'); do
+        (umask 022; mkdir -p "$run/image${each%/*}" && cp -L "$each" "$run/image$each") || break
+    done
+    tar -C "$run/image" -cf - . | docker import - "$(keeper)" > "$run/log" 2>&1 &&
+        docker run --detach --interactive --name "$(keeper)" --label "io.skep.keeper=$name" --restart always --stop-signal KILL \
+            --network none --log-driver none --read-only --user 65534 --cap-drop ALL --security-opt no-new-privileges \
+            --memory 32m --cpu-shares 2 --pids-limit 32 --mount "type=volume,source=$name,target=/volume,readonly,volume-nocopy" \
+            "$(keeper)" "$shell" -c 'read -r line' > "$run/log" 2>&1 9>&- ||
+        echo "warning: volume $name can be pruned, because its keeper did not start: $(tail -n 3 "$run/log" | tr '\n' ' ')" >&2
+    rm -rf "$run/image"
+}
+
+keeper() { echo "skep-keeper-$(printf %s "$name" | cksum | cut -d ' ' -f 1)"; }
+
+release() {
+    kept=$(keepers --all)
+    [ -z "$kept" ] || docker rm --force $kept > /dev/null
+    [ -z "$(docker images --quiet "$(keeper)")" ] || docker rmi "$(keeper)" > /dev/null
+}
 
 mark() {
     ln -sfn "$2" "$1/skep-copy.new"
@@ -50,6 +83,7 @@ rename() {
 }
 
 retire() {
+    release
     [ -n "$(generation "$volume")" ] || has_data || { rm -f "$volume/skep-series"; return; }
     old=$name.old-$(date -u +%Y%m%d-%H%M%S)
     while [ -e "$root/$old" ]; do sleep 1; old=$name.old-$(date -u +%Y%m%d-%H%M%S); done
@@ -74,6 +108,7 @@ begin() {
 
 settle() {
     if [ "$(generation "$volume")" = 0 ]; then
+        release
         find "$volume/_data" -mindepth 1 -maxdepth 1 -exec rm -rf {} +
         rm -f "$volume/skep-series" "$volume/skep-copy"
         unregister "$name"
@@ -129,7 +164,8 @@ send() {
     recent) copy --checksum --from0 --files-from="$run/recent" --ignore-missing-args ;;
     verify)
         copy --delete --dry-run --itemize-changes
-        containers --format 'the container {{.Names}} uses the volume' >> "$run/log"
+        running=$(users)
+        printf %s "$running" | sed 's/\([^ ]*\).*/the container \1 uses the volume/' >> "$run/log"
         [ $status != 0 ] || [ ! -s "$run/log" ] || status=1 ;;
     esac
     echo $status > "$run/status"
@@ -147,20 +183,25 @@ read | measure)
         # shellcheck disable=SC2016 # a Go template
         say_each driver "$(docker volume inspect --format '{{.Driver}}{{if .Options}} with options{{end}}' "$name" 2> /dev/null || :)"
         if has_data; then say unmarked; fi
+    elif kept=$(keepers --filter status=running) && [ -z "$kept" ]; then
+        say unkept
     fi
     if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
     [ "$action" = measure ] || exit 0
     say_each series "$(readlink "$volume/skep-series")"
     say size "$(bytes "$volume")"
     say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
-    say_each user "$(containers --format '{{.Names}} {{.Label "com.docker.swarm.service.name"}}')"
+    say_each user "$(users)"
     say_each label "$(labels "$name")"
     for each in $(find "$root" -maxdepth 1 -name "$name.old-*" | sort); do say old "${each##*/} $(bytes "$each")"; done ;;
 mark) # GENERATION
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
     [ -n "$(generation "$volume")" ] || ln -sfn "$1" "$volume/skep-series"
-    mark "$volume" "$1" ;;
+    mark "$volume" "$1"
+    keep ;;
+keep) begin; [ -z "$(generation "$volume")" ] || keep ;;
+release) release ;;
 key)
     begin; close
     command -v rsync > /dev/null || die 'rsync is not installed'
@@ -208,8 +249,8 @@ stop) # SECONDS. The swarm stops the tasks, unless their node is paused.
     [ -z "$running" ] || timeout "$1" docker wait $running > /dev/null 2>&1 || :
     running=$(tasks)
     [ -z "$running" ] || docker stop $running > /dev/null
-    running=$(containers --format '{{.Names}}' | head -n 1)
-    [ -z "$running" ] || die "the container $running still uses the volume" ;;
+    running=$(users)
+    [ -z "$running" ] || die "the container ${running%% *} still uses the volume" ;;
 commit) # GENERATION SERIES
     begin
     rm -f "$run/serve"
@@ -217,6 +258,7 @@ commit) # GENERATION SERIES
     flush
     mark "$incoming" "$1"
     settle
+    keep
     : > "$run/committed" ;;
 written)
     cd "$volume/_data"

@@ -205,6 +205,20 @@ class VolumeMountsTest {
                 .doesNotContain("Backup does not", "Backup names");
     }
 
+    @Test
+    void a_missing_keeper_is_started_without_a_restart_and_goes_when_the_volume_is_forgotten() throws IOException {
+        String service = service("db", MOUNT.replace("volume.db.name", "\"db\""));
+        run(0, VOLUME + service, "apply", "-auto-approve");
+        fleet.write("charlie", SimulatedVolumes.unkeptFile("db"), "");
+
+        assertThat(run(0, VOLUME + service, "apply", "-auto-approve"))
+                .contains("keeper", "\"missing\" -> \"running\"", "no service restarts");
+        assertRunsOn(VOLUME + service, "charlie");
+
+        run(0, service + "removed { from = volume.db  lifecycle { destroy = false } }", "apply", "-auto-approve");
+        assertThat(fleet.file("charlie", SimulatedVolumes.unkeptFile("db"))).isPresent();
+    }
+
     private static String service(String name, String body) {
         return "service \"" + name + "\" {\nimage = \"postgres:17\"\n" + body + "\n}\n";
     }

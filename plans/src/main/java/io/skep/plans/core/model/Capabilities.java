@@ -186,6 +186,11 @@ public final class Capabilities {
             return List.of();
         }
 
+        /** Returns the steps that remove what skep has put beside an object that it is about to forget. They leave the object as it is. */
+        default List<Step> stepsBeforeForgetting(Change.Forget change, PlanContext context) {
+            return List.of();
+        }
+
         /**
          * Returns whether creating or updating the resource is ordered with this change to a dependency. If not, an {@link
          * OrderRule} decides the order.

@@ -114,9 +114,14 @@ final class StepGraphBuilder {
                     destroySteps.put(address, chain);
                 }
             }
-            case Change.Forget _ ->
-                destroySteps.put(
-                        address, addChain(address, List.of(new StateOnlyStep(address, true)), ResourceStatus.REMOVING));
+            case Change.Forget forget -> {
+                List<Step> steps = new ArrayList<>();
+                if (inputs.observed(address) instanceof Observed.Present) {
+                    steps.addAll(Sequencing.of(type(address)).stepsBeforeForgetting(forget, context));
+                }
+                steps.add(new StateOnlyStep(address, true));
+                destroySteps.put(address, addChain(address, steps, ResourceStatus.REMOVING));
+            }
             case Change.Replace replace
             when replace.createBeforeDestroy() -> {
                 Address deposed = inputs.nextDeposedAddress(address);

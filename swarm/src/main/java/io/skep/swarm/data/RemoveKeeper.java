@@ -1,0 +1,27 @@
+package io.skep.swarm.data;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+
+/** Removes the container that keeps the engine from removing a volume. The data stays. */
+public record RemoveKeeper(Address address, Address host, String name) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Remove the keeper of volume " + name + " on " + host.label();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        VolumeCopy.on(context, host, name).run(context, "release");
+        return Entries.NONE;
+    }
+}
