@@ -30,6 +30,9 @@ final class VolumeTransfer {
     /** rsync's statuses for files that changed or vanished while it read them. */
     private static final Set<Long> CHANGED_MEANWHILE = Set.of(23L, 24L);
 
+    /** The passes that compare the whole volume with an earlier copy, whose hard links may be outdated. */
+    private static final Set<String> RELINKING_PASSES = Set.of("resumed", "changes", "last");
+
     private static final int BUFFER_SIZE = 128 * 1024;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
@@ -138,6 +141,9 @@ final class VolumeTransfer {
     }
 
     private void send(String pass, boolean inUse) throws RemoteException, InterruptedException {
+        if (RELINKING_PASSES.contains(pass)) {
+            target.run(context, "unlink");
+        }
         VolumeCopy.Answer result = direct
                 ? source.run(context, source.command("send", List.of(pass)), answer -> {
                     if (answer.has("read")) {

@@ -12,7 +12,7 @@ action=$1 root=$2/volumes name=$3
 shift 3
 export LC_ALL=C DOCKER_HOST=unix:///var/run/docker.sock HOME="${HOME:-/root}"
 unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION
-volume=$root/$name incoming=$root/$name.incoming run=/run/skep-volumes/$name compress=
+volume=$root/$name run=/run/skep-volumes/$name compress=
 
 say() { printf '=%s %s\n' "$1" "${2-}"; }
 say_each() { for each in $2; do say "$1" "$each"; done; }
@@ -24,7 +24,7 @@ flush() { sync -f "$root" 2> /dev/null || sync; }
 tasks() { docker ps --quiet --filter "volume=$name" --filter label=com.docker.swarm.task; }
 keepers() { docker ps --quiet --filter "label=io.skep.keeper=$name" "$@"; }
 # shellcheck disable=SC2016 # a Go template
-labels() { docker volume inspect --format '{{range $key, $value := .Labels}}--label={{$key}}={{$value}}{{println}}{{end}}' "$1" 2> /dev/null || :; }
+labels() { docker volume inspect --format '{{range $key, $value := .Labels}}{{if ne $key "io.skep.incoming"}}--label={{$key}}={{$value}}{{println}}{{end}}{{end}}' "$1" 2> /dev/null || :; }
 newer() { if find "$1" -cnewer "$1" > /dev/null 2>&1; then find . -cnewer "$@"; else find . -newer "$@"; fi; }
 
 # Prints each running container that mounts the volume, except the keeper, and its service.
@@ -98,6 +98,7 @@ begin() {
     (umask 077; mkdir -p "$run")
     exec 9> "$run/lock"
     flock -n 9 || { echo "waiting for a copy or a backup of $name to end" >&2; flock 9; }
+    choose_incoming
     # A backup that stops the service moves the data here.
     if [ -d "$volume/stopped/_data" ]; then
         [ ! -d "$volume/_data" ] || rmdir "$volume/_data"
@@ -115,7 +116,7 @@ settle() {
     fi
     if [ -n "$(generation "$incoming")" ]; then
         retire
-        rename "$name.incoming" "$name"
+        rename "$staged" "$name"
     fi
 }
 
@@ -127,7 +128,33 @@ close() {
     rm -f "$run/authorized"
 }
 
-discard() { [ ! -d "$incoming" ] || docker volume rm --force "$name.incoming" > /dev/null; }
+# skep 0.3.0 did not label the second volume, but its marker or an open transfer tells.
+is_foreign() {
+    [ -z "$(generation "$root/$1")" ] || return 1
+    if [ -e "$run/serve" ] && grep -qxF "path = $root/$1/_data" "$run/rsyncd.conf"; then return 1; fi
+    # An engine that does not respond has not said that a volume is skep's.
+    owner=$(docker volume inspect --format '{{index .Labels "io.skep.incoming"}}' "$1" 2> /dev/null) || { [ -d "$root/$1" ]; return; }
+    [ "$owner" != "$name" ]
+}
+
+# Names the second volume. It keeps clear of one that skep did not create.
+choose_incoming() {
+    for staged in "$name.incoming" "$name.incoming.skep"; do
+        incoming=$root/$staged
+        [ "$staged" != "$name.incoming" ] || [ ! -d "$incoming.skep" ] || is_foreign "$staged.skep" || continue
+        case $action in receive | restore) ;; *) [ -d "$incoming" ] || return 0 ;; esac
+        is_foreign "$staged" || return 0
+    done
+    die "the volumes $name.incoming and $staged are in the way, and skep did not create them"
+}
+
+stage() {
+    [ "$staged" = "$name.incoming" ] ||
+        echo "note: the volume $name.incoming is left alone. If a move or restore by skep 0.3.0 left it, remove it with docker volume rm" >&2
+    docker volume create "$@" --label "io.skep.incoming=$name" "$staged" > /dev/null
+}
+
+discard() { [ ! -d "$incoming" ] || docker volume rm --force "$staged" > /dev/null; }
 
 # The sender can write to this one directory, and cannot read it.
 serve() {
@@ -178,6 +205,7 @@ report() {
 
 case $action in
 read | measure)
+    choose_incoming
     say_each generation "$(generation "$volume"; generation "$incoming")"
     if [ -z "$(generation "$volume")" ]; then
         # shellcheck disable=SC2016 # a Go template
@@ -211,7 +239,7 @@ receive) # USER KEY [LABEL...]
     command -v rsync > /dev/null || die 'rsync is not installed'
     user=$1 key=$2
     shift 2
-    if [ -d "$incoming/_data" ]; then say resumed; else discard; docker volume create "$@" "$name.incoming" > /dev/null; fi
+    if [ -d "$incoming/_data" ]; then say resumed; else discard; stage "$@"; fi
     serve
     keys=$(getent passwd "$user" | cut -d : -f 6)/.ssh/authorized_keys
     [ -n "$key" ] && [ -w "$keys" ] || exit 0
@@ -244,6 +272,9 @@ relay) # PASS. Standard input and output lead through skep to `serve`.
 report) report ;;
 serve) exec sh "$run/serve" ;;
 flush) flush ;;
+unlink) # rsync writes in place, and never breaks a link that the source has broken. The next pass links the others again.
+    begin
+    find "$incoming/_data" ! -type d -links +1 -delete ;;
 stop) # SECONDS. The swarm stops the tasks, unless their node is paused.
     running=$(tasks)
     [ -z "$running" ] || timeout "$1" docker wait $running > /dev/null 2>&1 || :
@@ -272,12 +303,12 @@ restore) # SNAPSHOT. The repository's settings arrive on standard input, so that
     command -v restic > /dev/null || die 'restic is not installed'
     eval "$(cat)"
     begin; discard
-    docker volume create $(labels "$name") "$name.incoming" > /dev/null
+    stage $(labels "$name")
     rmdir "$incoming/_data"
     # A lock may be that of a host that is lost. If a prune does run, it can only make this fail. Each host sets its own SELinux labels.
     restic restore --no-lock --verify --target "$incoming" "$1" \
         $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') >&2
     [ -d "$incoming/_data" ] || die "the snapshot $1 is not a backup of a volume" ;;
-publish) begin; flush; rename "$name.incoming" "$name" ;;
+publish) begin; flush; rename "$staged" "$name" ;;
 *) die "there is no action $action" ;;
 esac
