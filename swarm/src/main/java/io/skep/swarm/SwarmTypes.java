@@ -20,6 +20,7 @@ import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.cluster.SwarmTeardown;
 import io.skep.swarm.cluster.SwarmType;
+import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.DeclaredVolumeType;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeChecks;
@@ -135,6 +136,7 @@ public final class SwarmTypes {
                 new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumeWriters(),
+                new AnonymousVolumes(),
                 new VolumesAroundHosts(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),

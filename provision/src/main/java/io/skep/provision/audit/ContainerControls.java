@@ -141,7 +141,10 @@ final class ContainerControls {
                                 || (!enabledByDefault && !container.hasSecurityOption("no-new-privileges")));
             }),
             forContainers(
-                    "5.27", "Containers have a health check", "no health check", container -> !container.health() && !container.isKeeper()),
+                    "5.27",
+                    "Containers have a health check",
+                    "no health check",
+                    container -> !container.health() && !container.isKeeper()),
             CisControl.manual(
                     "5.28",
                     "Containers run the latest version of their image",

@@ -118,7 +118,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         return new Observed.Absent();
     }
 
-    private static Observed.Present present(RefreshTarget target, Address host, String name, Status status, Entries outputs) {
+    private static Observed.Present present(
+            RefreshTarget target, Address host, String name, Status status, Entries outputs) {
         // A reference has two spellings.
         Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
                 .filter(spec -> LocalVolumeSpec.ifLocal(spec)
@@ -161,7 +162,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     @Override
     public List<Step> stepsBeforeForgetting(Change.Forget forget, PlanContext context) {
         return LocalVolumeSpec.before(context, forget.address()).stream()
-                .filter(volume -> Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED).contains(volume.status()))
+                .filter(volume ->
+                        Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED).contains(volume.status()))
                 .<Step>map(volume -> new RemoveKeeper(forget.address(), volume.hostAddress(), volume.name()))
                 .toList();
     }

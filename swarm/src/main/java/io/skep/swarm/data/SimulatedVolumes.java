@@ -108,7 +108,7 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
                 files.write(incoming, Optional.empty());
                 files.read(marker(name)).ifPresent(_ -> remove(name));
             }
-            case "keep", "unlink", "key", "flush", "stop" -> {}
+            case "anonymous", "keep", "unlink", "key", "flush", "stop" -> {}
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
         }
         return "";

@@ -115,6 +115,11 @@ public record VolumeCopy(Address host, String root, String name) {
         return Answer.of(query(context, "read").lines());
     }
 
+    /** Reads the containers that mount the volume, and the anonymous volumes that they have written to. */
+    Answer readUsers(ReadContext context) throws RemoteException, InterruptedException {
+        return Answer.of(query(context, "anonymous").lines());
+    }
+
     /** Also reads the sizes, which takes a while if there are many files. */
     public Answer measure(ReadContext context) throws RemoteException, InterruptedException {
         return Answer.of(query(context, "measure").lines());

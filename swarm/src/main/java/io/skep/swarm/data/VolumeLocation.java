@@ -129,7 +129,10 @@ public record VolumeLocation(
 
     /** Returns whether tasks can use the newest copy, but nothing keeps the engine from pruning it. */
     boolean isUnkept() {
-        return isActive() && newest.map(answers::get).filter(answer -> answer.has("unkept")).isPresent();
+        return isActive()
+                && newest.map(answers::get)
+                        .filter(answer -> answer.has("unkept"))
+                        .isPresent();
     }
 
     /** Returns the complete copies on other hosts than this one. */

@@ -11,6 +11,7 @@ import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.ImageVolumes;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.VolumeSpec;
 import java.util.ArrayList;
@@ -102,13 +103,29 @@ final class ServiceForecast {
                         .filter(name -> volumes.names().contains(name)
                                 || shares.lostServers(name).findAny().isPresent())
                         .toList(),
-                Stream.concat(volumes.names().stream().filter(_ -> mayLeaveData(effects)), unmounted().names().stream())
+                Stream.of(
+                                mayLeaveData(effects) ? volumes.names() : List.<String>of(),
+                                unmounted().names(),
+                                anonymous(effects))
+                        .flatMap(List::stream)
                         .distinct()
                         .toList(),
                 Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
                         .distinct()
                         .toList(),
                 isUnplaceable(effects));
+    }
+
+    /** Returns the anonymous volumes with data whose tasks may end. A new constraint that their node meets ends none. */
+    List<String> anonymous(List<Effect> effects) {
+        boolean ends = effects.stream().anyMatch(effect -> effect != Effect.RELOCATE)
+                || !evicting().isEmpty()
+                || (!effects.isEmpty() && !replacedOn(effects).isEmpty());
+        return swarm.context().survey(ImageVolumes.class).stream()
+                .flatMap(found -> found.written().stream())
+                .filter(written -> ends && written.service().equals(ObjectNames.dockerName(update.address())))
+                .map(written -> "the anonymous volume at " + written.path())
+                .toList();
     }
 
     private List<Effect> effects() {

@@ -228,6 +228,23 @@ mark) # GENERATION
     [ -n "$(generation "$volume")" ] || ln -sfn "$1" "$volume/skep-series"
     mark "$volume" "$1"
     keep ;;
+anonymous) # The volumes that an image declares, that no mount of the task covers, and that have a file from after its start.
+    running=$(users)
+    say_each user "$running"
+    running=$(tasks)
+    for task in $running; do
+        # shellcheck disable=SC2016 # a Go template
+        facts=$(docker inspect --format '{{index .Config.Labels "com.docker.swarm.service.name"}}{{println}}{{.HostnamePath}}
+{{range .HostConfig.Mounts}}target {{.Target}}{{println}}{{end}}{{range .Mounts}}{{if eq .Type "volume"}}volume {{.Name}} {{.Destination}}{{println}}{{end}}{{end}}' "$task") ||
+            { tasks | grep -qx "$task" || continue; exit 1; }
+        set -- $facts
+        for each in $(printf '%s\n' "$@" | sed -n 's/^volume //p'); do
+            if ! printf '%s\n' "$@" | sed -n '/^target /{s,//*,/,g;s,/$,,;p;}' | grep -qxF "target ${each#* }" &&
+                [ -n "$(cd "$root/${each%% *}/_data" && newer "$2" ! -type d ! -type s | head -n 1)" ]; then
+                say anonymous "$1 $each"
+            fi
+        done
+    done ;;
 keep) begin; [ -z "$(generation "$volume")" ] || keep ;;
 release) release ;;
 key)

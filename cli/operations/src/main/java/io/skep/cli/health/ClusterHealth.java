@@ -45,6 +45,9 @@ public record ClusterHealth(
         problems.addAll(new HostProblems(inputs, remedies).find());
         certificates.forEach(certificate -> certificate.problem().ifPresent(problems::add));
         inputs.volumes().forEach(volume -> problems.addAll(volume.problems(inputs, remedies)));
+        inputs.cluster()
+                .filter(_ -> !inputs.isChanging())
+                .ifPresent(cluster -> problems.addAll(cluster.unprotectedData()));
         problems.addAll(new StateProblems(inputs, remedies).find(drift));
         problems.sort(Comparator.comparing(problem -> !problem.isError()));
         return new ClusterHealth(inputs, List.copyOf(problems), hosts, unmanaged, certificates, drift);

@@ -32,7 +32,8 @@ public record ClusterReading(
         Optional<SwarmStatus> swarm,
         Optional<String> swarmError,
         List<NextStep> outageSteps,
-        List<VolumeHealth> volumes) {
+        List<VolumeHealth> volumes,
+        List<Problem> unprotectedData) {
 
     /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
     public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
@@ -53,7 +54,14 @@ public record ClusterReading(
             SortedMap<Address, HostProbe> probes = new TreeMap<>();
             probing.get().forEach(probe -> probes.put(probe.host(), probe));
             return new ClusterReading(
-                    state, refresh, probes, swarm, swarmError, outageSteps, VolumeHealth.readAll(state, context));
+                    state,
+                    refresh,
+                    probes,
+                    swarm,
+                    swarmError,
+                    outageSteps,
+                    VolumeHealth.readAll(state, context),
+                    UnprotectedData.read(state, context));
         }
     }
 

@@ -5,14 +5,22 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.ImageVolumes;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -59,6 +67,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             switch (monitor.evaluate(snapshot, context.now())) {
                 case RolloutStatus.Converged() -> {
                     monitor.crashWarning().ifPresent(crashes -> context.progress("warning: " + crashes));
+                    warnOfImageVolumes(context, desired, snapshot);
                     ConnectivityCheck.check(context, address, desired, snapshot);
                     return Entries.NONE;
                 }
@@ -78,6 +87,28 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
             snapshot = readSnapshot(context, desired);
+        }
+    }
+
+    /** A plan cannot read an image that no node has yet. */
+    private void warnOfImageVolumes(ApplyContext context, ServiceSpec desired, RolloutSnapshot snapshot)
+            throws InterruptedException {
+        Optional<Address> node = snapshot.tasks().stream()
+                .filter(task ->
+                        !LocalVolumeSpec.declaredIn(desired).isEmpty() && (task.isRunning() || task.isComplete()))
+                .flatMap(task -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, task.nodeId()).stream())
+                .findFirst();
+        if (node.isEmpty()) {
+            return;
+        }
+        try {
+            for (String path : ImageVolumes.read(HostEngines.reader(context, node.get()), desired)
+                    .orElse(List.of())) {
+                context.progress(
+                        "warning: " + ImageVolumes.risk(address.toString(), path) + " " + ImageVolumes.remedy(path));
+            }
+        } catch (RemoteException e) {
+            context.progress("warning: the volumes that the image declares were not checked: " + ErrorText.of(e));
         }
     }
 

@@ -1,0 +1,93 @@
+package io.skep.cli.health;
+
+import io.skep.cli.health.Problem.Subject;
+import io.skep.cli.health.Problem.SubjectKind;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.swarm.data.AnonymousVolumes;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.LocalVolumeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds data that a declared volume or its backups seem to protect, but do not. */
+final class UnprotectedData {
+
+    private UnprotectedData() {}
+
+    static List<Problem> read(State state, ReadContext context) throws InterruptedException {
+        List<Address> volumes = state.resources().keySet().stream()
+                .filter(address -> address.is(Kinds.VOLUME) && HealthInputs.isCreated(state, address))
+                .toList();
+        return FanOut.map(volumes, volume -> read(state, context, volume)).stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    private static List<Problem> read(State state, ReadContext context, Address address) throws InterruptedException {
+        Optional<LocalVolumeSpec> inUse = AnonymousVolumes.inUse(context.observed(address));
+        List<Problem> problems = new ArrayList<>();
+        if (inUse.isEmpty()) {
+            return problems;
+        }
+        String name = inUse.get().name();
+        Subject subject = Subject.of(SubjectKind.VOLUME, name);
+        if (context.observed(address) instanceof Observed.Present present
+                && present.values().get(LocalVolumeSpec.KEEPER) instanceof Value.Text) {
+            problems.add(Problem.warning(
+                    "volume",
+                    subject,
+                    "Volume " + name + " can be pruned",
+                    "its keeper container does not run",
+                    List.of(NextStep.skep("apply"))));
+        }
+        try {
+            AnonymousVolumes.Users users = AnonymousVolumes.Users.read(context, inUse.get());
+            users.written()
+                    .forEach(written -> problems.add(Problem.warning(
+                            "volume",
+                            Subject.of(SubjectKind.SERVICE, written.service()),
+                            "Service " + written.service() + " has data in an anonymous volume",
+                            "its image declares the VOLUME " + written.path()
+                                    + ", which is not backed up or moved, and is lost with the task",
+                            Problem.manual(written.advice()))));
+            if (!users.any() && state.resource(address.as(Kinds.BACKUP)).isPresent() && !mayBeMounted(state, name)) {
+                problems.add(Problem.warning(
+                        "backup",
+                        subject,
+                        "No service mounts volume " + name,
+                        "its backups hold none of the services' data",
+                        Problem.manual("Correct the volume's name or the mount's source. A stack's volume has the"
+                                + " stack's name as a prefix.")));
+            }
+        } catch (RemoteException e) {
+            problems.add(Problem.warning(
+                    "volume",
+                    subject,
+                    "The users of volume " + name + " could not be checked",
+                    ErrorText.of(e),
+                    Problem.manual("Check the connection to "
+                            + inUse.get().hostAddress().label() + ".")));
+        }
+        return problems;
+    }
+
+    /** The state does not have a source that is sensitive. */
+    private static boolean mayBeMounted(State state, String name) {
+        return state.resources().values().stream()
+                .filter(stored -> stored.address().is(Kinds.SERVICE))
+                .flatMap(stored -> ServiceSpec.of(stored.spec()).mounts().stream())
+                .anyMatch(mount ->
+                        mount.source().map(name::equals).orElse(!(mount.rawSource() instanceof Value.Nothing)));
+    }
+}
