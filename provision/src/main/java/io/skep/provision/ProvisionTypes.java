@@ -19,6 +19,7 @@ import io.skep.provision.firewall.ClosedPortWarning;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.FirewallType;
 import io.skep.provision.firewall.MemberType;
+import io.skep.provision.setting.ResticCheck;
 import io.skep.provision.setting.SettingBlock;
 import io.skep.provision.setting.SettingKind;
 import io.skep.provision.setting.SettingType;
@@ -86,6 +87,7 @@ public final class ProvisionTypes {
                 new CloudMtuWarning(),
                 new ClosedPortWarning(),
                 new SettingsCheck(),
+                new ResticCheck(),
                 new OutdatedBackupScripts());
     }
 

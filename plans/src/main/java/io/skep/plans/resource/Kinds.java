@@ -12,6 +12,7 @@ public final class Kinds {
     public static final String ARCHIVE = "archive";
     public static final String FIREWALL = "firewall";
     public static final String PACKAGE = "package";
+    public static final String RESTIC = "restic";
     public static final String USER = "user";
     public static final String FILE = "file";
     public static final String DIRECTORY = "directory";

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.zip.Deflater;
@@ -32,8 +33,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  *
  * @param file the bundle to write; an existing file is kept until the new one is complete
  * @param images the names of the images to include
+ * @param restic the archive of restic to include
  */
-public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String> images) {
+public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String> images, Optional<Path> restic) {
 
     /** Selects the engine to include. */
     public sealed interface EngineSelection {
@@ -52,6 +54,10 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
 
     public BundleBuilder {
         images = new TreeSet<>(images);
+    }
+
+    public BundleBuilder(Path file, EngineSelection engine, SortedSet<String> images) {
+        this(file, engine, images, Optional.empty());
     }
 
     /** Writes all parts in sequence and returns the bundle's manifest. */
@@ -76,6 +82,15 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
                     yield addPackages(writer, programs, staging.path(), staging);
                 }
             };
+            if (restic.isPresent()) {
+                checkRestic(restic.get(), architecture);
+                addPart(
+                        writer,
+                        programs,
+                        PartKind.RESTIC,
+                        String.valueOf(restic.get().getFileName()),
+                        restic.get());
+            }
             for (String image : images) {
                 Path imageFile = staging.path().resolve("image.tar");
                 new LocalImages(programs).save(image, architecture, imageFile);
@@ -85,6 +100,16 @@ public record BundleBuilder(Path file, EngineSelection engine, SortedSet<String>
             return writer.finish(architecture);
         } catch (IOException e) {
             throw new UserError("Failed to create bundle " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void checkRestic(Path archive, Architecture architecture) throws IOException {
+        try (LocalFile local = LocalFile.open(archive, archive.toAbsolutePath().toString())) {
+            if (!ResticArchive.architecture(local.path()).equals(Optional.of(architecture))) {
+                throw new IOException("it is not for the bundle's architecture, " + architecture.dockerName());
+            }
+        } catch (IOException e) {
+            throw new IOException("cannot use " + archive + ": " + e.getMessage(), e);
         }
     }
 

@@ -37,7 +37,8 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
     /** Returns the engine part in whichever form it is packaged, or empty if the bundle contains only images. */
     public Optional<BundlePart> engine() {
         return parts.stream()
-                .filter(part -> part.kind() != BundlePart.PartKind.IMAGE)
+                .filter(part ->
+                        part.kind() == BundlePart.PartKind.ARCHIVE || part.kind() == BundlePart.PartKind.PACKAGES)
                 .findFirst();
     }
 

@@ -22,7 +22,9 @@ public record BundlePart(PartKind kind, String name, String path, long size, Str
         /** A tar of {@code .deb} files: the engine's packages for Debian or Ubuntu and all their dependencies. */
         PACKAGES,
         /** An image archive written by {@code docker save}. */
-        IMAGE;
+        IMAGE,
+        /** An archive of restic. */
+        RESTIC;
 
         /** Returns the name used in manifests and plans. */
         public String key() {

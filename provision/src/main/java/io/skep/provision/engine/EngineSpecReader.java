@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * side effects.
  */
 public final class EngineSpecReader {
-    private static final String URL_PATTERN = "(https?|file)://?[^\\s@'\"\\[\\]]+";
 
     private static final Set<String> FIELD_NAMES = fieldNames();
 
@@ -155,7 +154,7 @@ public final class EngineSpecReader {
         }
         for (EngineSource fileSource : List.of(EngineSource.ARCHIVE, EngineSource.SCRIPT)) {
             if (spec.comesFrom(fileSource)) {
-                problems.addAll(validateFile(
+                problems.addAll(EngineSource.validateFile(
                         fileSource.keyword(), fileSource == EngineSource.ARCHIVE ? spec.archive() : spec.script()));
             } else if (hasBlock(values, fileSource.keyword())) {
                 problems.add("the " + fileSource.keyword()
@@ -181,7 +180,7 @@ public final class EngineSpecReader {
             problems.add("repository.url and repository.fingerprint must be set together."
                     + " The signing key is trusted only if it matches the fingerprint");
         }
-        url.filter(text -> !text.matches(URL_PATTERN))
+        url.filter(text -> !text.matches(EngineSource.URL_PATTERN))
                 .ifPresent(_ -> problems.add(
                         "repository.url must be a URL such as \"https://mirror.example.org/docker/debian\"."
                                 + " Put credentials in /etc/apt/auth.conf.d on the host"));
@@ -191,23 +190,6 @@ public final class EngineSpecReader {
                         problems.add("repository.fingerprint must be 40 hexadecimal digits, but is \"" + text + "\""));
         if (!repository.channel().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
             problems.add("repository.channel \"" + repository.channel() + "\" is not a valid channel name");
-        }
-        return problems;
-    }
-
-    private static List<String> validateFile(String name, EngineSpec.SourceFile block) {
-        List<String> problems = new ArrayList<>();
-        Optional<String> url = block.url();
-        if (url.isPresent() == block.file().isPresent()) {
-            problems.add(
-                    name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
-        }
-        url.filter(text -> !text.matches(URL_PATTERN))
-                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
-                        + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
-        if (!block.sha256().matches("[0-9A-Fa-f]{64}")) {
-            problems.add(name
-                    + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
         }
         return problems;
     }

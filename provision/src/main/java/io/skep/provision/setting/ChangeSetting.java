@@ -81,6 +81,9 @@ public record ChangeSetting(
             throw new UserError(
                     String.join(" ", problems.values()), NextStep.manual("Correct " + address.block() + "."));
         }
+        if (kind() == SettingKind.RESTIC && !remove) {
+            new ResticDelivery(context, address, resolved).deliver();
+        }
         SettingCall call = SettingCall.of(
                         address,
                         resolved,
@@ -133,6 +136,10 @@ public record ChangeSetting(
     }
 
     private NextStep advice() {
+        if (ResticSettings.isPackage(address) && !remove) {
+            return NextStep.manual(ResticSettings.ADVICE
+                    + " Or fix the host: add a repository that has restic, such as EPEL, or install it by hand.");
+        }
         return NextStep.manual(
                 remove
                         ? "Fix the host. To leave it as it is, add the block removed { from = " + address.block()

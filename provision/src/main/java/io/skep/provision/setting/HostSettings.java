@@ -73,7 +73,9 @@ public final class HostSettings {
     private void addInstances(Resource setting) {
         Address block = setting.address();
         SettingSpec spec = SettingSpec.of(setting.spec());
-        List<Candidate> selected = spec.hosts().map(hosts::matching).orElse(hosts.all());
+        List<Candidate> selected = ResticSettings.installsRestic(block)
+                ? ResticSettings.select(setting, hosts, topology.resources())
+                : spec.hosts().map(hosts::matching).orElse(hosts.all());
         spec.hosts().orElse(List.of()).forEach(selector -> warnIfUnmatched(setting, selector));
         NavigableMap<Address, Address> byHost = new TreeMap<>();
         instances.put(block, byHost);

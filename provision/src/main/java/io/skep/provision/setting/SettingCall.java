@@ -3,6 +3,7 @@ package io.skep.provision.setting;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.installer.debian.AptScript;
 import java.io.IOException;
@@ -78,7 +79,13 @@ record SettingCall(SettingKind kind, SortedMap<String, String> variables) {
                 .put("reload", spec.reload().stream().map(SettingSpec::unit).toList())
                 .put(spec.path().isPresent() ? "path" : "name", spec.subject(kind));
         switch (kind) {
-            case PACKAGE -> call.putPackages(spec);
+            case PACKAGE -> call.put("program", programOf(address)).putPackages(spec);
+            case RESTIC ->
+                // packages.sh knows this record's name.
+                call.put("id", "binary")
+                        .put("path", ResticSettings.PATH)
+                        .put("upload", ResticDelivery.UPLOAD)
+                        .put("sha256", spec.archiveFile().sha256());
             case USER ->
                 call.put("keys", SettingSpec.keyLines(spec.keys()))
                         .put("groups", spec.groups())
@@ -137,6 +144,13 @@ record SettingCall(SettingKind kind, SortedMap<String, String> variables) {
                                         .toList());
         }
         return call;
+    }
+
+    /** Returns the program for which declared volumes imply this setting. One that was installed by hand serves as well. */
+    static Optional<String> programOf(Address setting) {
+        return Stream.of("rsync", "restic")
+                .filter(program -> setting.block().equals(Address.of(Kinds.PACKAGE, "skep_" + program)))
+                .findFirst();
     }
 
     private void putPackages(SettingSpec spec) {

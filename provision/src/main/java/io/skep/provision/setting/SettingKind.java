@@ -10,6 +10,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.spec.EngineSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** The kinds of host setting and their fields, in the order in which a host gets them. */
 public enum SettingKind {
     PACKAGE("packages"),
+    RESTIC("restic"),
     USER("users"),
     SYSCTL("services"),
     SWAP("storage"),
@@ -59,7 +61,7 @@ public enum SettingKind {
     }
 
     boolean reportsEffect() {
-        return this == SYSCTL || this == SWAP || this == MOUNT || this == COMMAND;
+        return this == SYSCTL || this == SWAP || this == MOUNT || this == COMMAND || this == RESTIC;
     }
 
     /** Returns whether a change can take minutes. Such a kind has no sensitive field. */
@@ -74,6 +76,8 @@ public enum SettingKind {
         Type words = new Type.ListOf(text, true);
         Attribute owner = optional("owner", text, "A user's name or ID. Default: unchanged, or root.");
         Attribute group = optional("group", text, "A group's name or ID. Default: unchanged, or root.");
+        Attribute batch =
+                optional("batch", new Type.Number(true), "How many running hosts change at a time. Default: 1.");
         Schema own = switch (this) {
             case PACKAGE ->
                 Schema.of(required("names", set, "The packages to install. An installed one is not upgraded."))
@@ -94,6 +98,14 @@ public enum SettingKind {
                                                 "key_name",
                                                 text,
                                                 "For apk, the file name under which the key signs.")));
+            case RESTIC ->
+                Schema.of(
+                                optional(
+                                        HOSTS,
+                                        new Type.ListOf(new Type.Reference(Kinds.HOST), false),
+                                        "Hosts, selected as for other settings. Default: the managers and the hosts of backed-up volumes that no other restic block lists."),
+                                batch)
+                        .withBlock("archive", true, false, EngineSource.FILE_SCHEMA);
             case USER ->
                 Schema.of(
                         optional("name", text, "The login name. Default: the for_each key, or the block's label.")
@@ -174,6 +186,9 @@ public enum SettingKind {
                                 ENVIRONMENT, new Type.MapOf(text, false), "Variables for both. They may be sensitive."),
                         optional("timeout", new Type.Duration(), "How long the command may run. Default: \"5m\"."));
         };
+        if (this == RESTIC) {
+            return own;
+        }
         return own.withAttributes(List.of(
                 optional(
                         HOSTS,
@@ -183,7 +198,7 @@ public enum SettingKind {
                         "before_engine",
                         flag,
                         "Whether to come before the host's engine, or after it. Default: " + precedesEngine() + "."),
-                optional("batch", new Type.Number(true), "How many running hosts change at a time. Default: 1."),
+                batch,
                 optional("reload", set, "Units to reload after a change."),
                 optional(
                         "restart",

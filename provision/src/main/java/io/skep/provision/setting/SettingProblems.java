@@ -4,6 +4,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
+import io.skep.provision.engine.spec.EngineSource;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,6 +38,7 @@ final class SettingProblems {
         found.checkCommon();
         switch (kind) {
             case PACKAGE -> found.checkPackage();
+            case RESTIC -> found.checkArchive();
             case USER -> found.checkUser();
             case SYSCTL -> found.checkSysctl();
             case SWAP ->
@@ -114,6 +116,13 @@ final class SettingProblems {
                     repository.key().stream().allMatch(key -> key.matches("(?s).*-----BEGIN (PGP )?PUBLIC KEY.*")),
                     "\"key\" must be the text of a public key, as in key = file(\"vendor.asc\"). Convert a binary one with gpg --armor --export.");
         });
+    }
+
+    private void checkArchive() {
+        if (!OpaqueValues.containsUnknown(values.get("archive"))) {
+            EngineSource.validateFile("archive", spec.archive())
+                    .forEach(problem -> require("archive", false, problem + "."));
+        }
     }
 
     private void checkUser() {

@@ -6,6 +6,8 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.installer.InstallerFile;
+import io.skep.provision.engine.spec.EngineSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -34,6 +36,7 @@ record SettingSpec(
         Optional<List<String>> validate,
         List<String> names,
         Optional<Repository> repository,
+        EngineSpec.SourceFile archive,
         List<String> keys,
         List<String> groups,
         boolean sudo,
@@ -125,6 +128,11 @@ record SettingSpec(
         return Address.parse(host);
     }
 
+    InstallerFile archiveFile() {
+        return new InstallerFile(
+                archive.url().or(archive::file).orElse(""), archive.url().isPresent(), archive.sha256());
+    }
+
     boolean restartsEngine() {
         return restart.stream().anyMatch(SettingSpec::isEngineUnit);
     }
@@ -135,7 +143,9 @@ record SettingSpec(
 
     /** Returns the path or name of what the setting manages, if it manages one thing and that is known. */
     Optional<String> subject(SettingKind kind) {
-        return path.or(() -> kind == SettingKind.UNIT ? name.map(SettingSpec::unit) : name);
+        return kind == SettingKind.RESTIC
+                ? Optional.of(ResticSettings.PATH)
+                : path.or(() -> kind == SettingKind.UNIT ? name.map(SettingSpec::unit) : name);
     }
 
     /** Returns what the setting manages on its host. The host's records go by these, so they pass from one block to another. */

@@ -90,7 +90,7 @@ public final class SettingType extends OnHostType implements Diffing {
     public Heading heading() {
         String plural = switch (kind) {
             case DIRECTORY -> "directories";
-            case PACKAGE, SYSCTL, SWAP -> kind() + " settings";
+            case PACKAGE, RESTIC, SYSCTL, SWAP -> kind() + " settings";
             case USER, MOUNT, FILE, UNIT, COMMAND -> kind() + "s";
         };
         return new Heading(45, "Host settings", plural);
@@ -283,7 +283,7 @@ public final class SettingType extends OnHostType implements Diffing {
         return copy.simulated()
                 || switch (kind) {
                     case SYSCTL, SWAP, MOUNT, COMMAND -> copy.leaveOut();
-                    case PACKAGE, USER, DIRECTORY, FILE, UNIT -> true;
+                    case PACKAGE, RESTIC, USER, DIRECTORY, FILE, UNIT -> true;
                 };
     }
 

@@ -87,7 +87,9 @@ public final class SettingsCheck implements PlanCheck {
             Map<String, Setting> claimed = new HashMap<>();
             for (Setting setting : settings) {
                 // Packages may overlap, and a mount point may have its owner set.
-                String space = setting.kind() == SettingKind.DIRECTORY || setting.kind() == SettingKind.SWAP
+                String space = setting.kind() == SettingKind.DIRECTORY
+                                || setting.kind() == SettingKind.SWAP
+                                || setting.kind() == SettingKind.RESTIC
                         ? "FILE"
                         : setting.kind().name();
                 for (String claim : setting.kind() == SettingKind.PACKAGE
@@ -249,7 +251,7 @@ public final class SettingsCheck implements PlanCheck {
                             case DIRECTORY, MOUNT -> thing.equals("directory " + subject);
                             case PACKAGE ->
                                 other.spec().names().contains(name.replaceFirst("\\.service$", "")) && other.changes();
-                            case SYSCTL, SWAP, COMMAND -> false;
+                            case RESTIC, SYSCTL, SWAP, COMMAND -> false;
                         };
                     });
         }

@@ -32,7 +32,12 @@ public final class SettingsOrder implements OrderRule {
     private record Placed(Node node, ChangeSetting step, SettingKind kind, SettingSpec spec) {
 
         boolean precedesEngine() {
-            return spec.interruptsEngine() || spec.beforeEngine().orElse(kind.precedesEngine());
+            return spec.interruptsEngine() || spec.beforeEngine().orElse(kind.precedesEngine() && !isRestic());
+        }
+
+        /** Only backups need restic, so a system that lacks it must still get its engine and join the swarm. */
+        boolean isRestic() {
+            return ResticSettings.installsRestic(step.address());
         }
 
         /** Returns whether the place beside the engine matters, and is not only the default. */
@@ -92,6 +97,13 @@ public final class SettingsOrder implements OrderRule {
 
     /** Sorts and chains one host's settings: removals in reverse, and then the others. A dependency moves forward. */
     private static void chain(StepGraph graph, List<Placed> settings) {
+        // A host keeps its restic until the one from another source has arrived.
+        List<Placed> restic = settings.stream().filter(Placed::isRestic).toList();
+        restic.stream()
+                .filter(each -> !each.step().remove())
+                .forEach(next -> restic.stream()
+                        .filter(each -> each.step().remove() && each.kind() != next.kind())
+                        .forEach(earlier -> order(graph, next.node(), List.of(earlier.node()))));
         List<Placed> preferred = Stream.concat(
                         settings.stream().filter(each -> each.step().remove()).sorted(BY_DEFAULT.reversed()),
                         settings.stream().filter(each -> !each.step().remove()).sorted(BY_DEFAULT))
@@ -148,7 +160,7 @@ public final class SettingsOrder implements OrderRule {
             order(graph, engine.getLast(), self);
         }
         // Tasks arrive with the join. And a failed setting must not leave a node drained.
-        if (setting.precedesEngine() || !(context.change(host.node()) instanceof Change.Update)) {
+        if (setting.precedesEngine() || !(setting.isRestic() || context.change(host.node()) instanceof Change.Update)) {
             order(graph, setting.node(), node);
         }
         return !setting.precedesEngine() || engine.isEmpty() || graph.comesAfter(engine.getLast(), setting.node());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Answers the calls of the settings' scripts as a simulated host. Every user, package, device and unit exists there, and no
  * command runs: a check succeeds once its command was applied. A file's content is under its path, and a directory or mount
- * under its path and a slash.
+ * under its path and a slash. An archive's checksum stands for restic's binary, so nothing is fetched.
  *
  * @param files the host's files, by path, with one character for each byte
  */
@@ -69,7 +69,9 @@ record SimulatedSettings(SortedMap<String, String> files) {
                     REPORTED.stream()
                             .flatMap(field -> call.get(field).lines().map(value -> "=" + field + " " + value + "\n"))
                             .collect(Collectors.joining()));
-            String content = new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1);
+            String content = call.kind() == SettingKind.RESTIC
+                    ? call.get("sha256")
+                    : new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1);
             if (call.get(SettingKind.KEPT).lines().noneMatch(SettingKind.CONTENT::equals)) {
                 files.put(location(call), content);
                 files.remove(record + ".shared");
@@ -104,6 +106,8 @@ record SimulatedSettings(SortedMap<String, String> files) {
             if (call.kind() == SettingKind.FILE || call.kind() == SettingKind.UNIT) {
                 out.append("=content "
                         + Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.ISO_8859_1)) + "\n");
+            } else if (call.kind() == SettingKind.RESTIC && (reported == null || !content.equals(call.get("sha256")))) {
+                out.append("=in_effect false\n");
             }
         } else if (call.kind() == SettingKind.COMMAND) {
             out.append("=exists \n=in_effect false\n");
@@ -121,7 +125,7 @@ record SimulatedSettings(SortedMap<String, String> files) {
 
     private static String location(SettingCall call) {
         return switch (call.kind()) {
-            case FILE, SWAP -> call.get("path");
+            case FILE, SWAP, RESTIC -> call.get("path");
             case DIRECTORY, MOUNT -> call.get("path") + "/";
             case UNIT -> "/etc/systemd/system/" + call.get("name");
             case USER -> "/home/" + call.get("name") + "/.profile";

@@ -24,6 +24,7 @@ encode() { printf '%s\n' "$@" | base64; }
 # A refresh reports both. What is missing may still be provided by an earlier step.
 refuse() { if [ "$action" = read ]; then say problem "$1"; else die "$1"; fi; }
 missing() { if [ "$action" = read ]; then say missing "$1"; else die "$1 does not exist"; fi; }
+say_restic() { say_each version "$("$1" version 2> /dev/null | sed -n 's/^restic \([0-9][^ ]*\).*/\1/p')"; }
 
 inspect() {
     rec=$store/$kind/$id

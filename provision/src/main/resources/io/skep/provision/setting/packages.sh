@@ -13,6 +13,35 @@ is_installed() {
     esac
 }
 
+# Sets found to the program that declared volumes need, from any source but a restic block, whose host then needs no package.
+find_program() {
+    [ -n "$program" ] && [ "$1" = "$program" ] || return 1
+    for found in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do
+        found=$found/$1
+        if [ -e "$store/restic/binary" ] && [ "$(readlink -f "$found")" = "$(readlink -f /usr/local/bin/restic)" ]; then found=$store/restic/binary/earlier; fi
+        if [ -f "$found" ] && [ -x "$found" ]; then return 0; fi
+    done
+    return 1
+}
+is_provided() { { [ -z "$url" ] && find_program "$1"; } || is_installed "$1"; }
+
+# Says which version of restic the host would install, or none if that is certain. apt's lists may be empty or outdated.
+say_candidate() {
+    # shellcheck disable=SC1091
+    say system "$([ ! -r /etc/os-release ] || . /etc/os-release; echo "${ID-}-${VERSION_ID-}")"
+    # cloud-init may yet add a repository.
+    [ ! -d /run/cloud-init ] || [ -e /run/cloud-init/result.json ] || [ -e /run/cloud-init/disabled ] || return 0
+    case $tool in
+    apt-get) say_each candidate "$(apt-cache policy restic 2> /dev/null | sed -n 's/^ *Candidate: \([0-9][0-9.]*\).*/\1/p')" ;;
+    dnf | yum)
+        listing=$(timeout 60 "$tool" list restic 2>&1) || :
+        case $listing in
+        *'No matching '[Pp]ackages*) say candidate none ;;
+        *) say_each candidate "$(printf '%s\n' "$listing" | sed -n 's/^restic\.[^ ]*  *\([0-9][0-9.]*\).*/\1/p' | tail -n 1)" ;;
+        esac ;;
+    esac
+}
+
 # Sets the files of a repository.
 select_repository() {
     rec=$store/package/$1 label=skep-${1#@}
@@ -39,14 +68,17 @@ repository_text() {
 }
 
 package_check() {
-    [ -n "$tool" ] || refuse "the host has no package manager that skep knows"
+    [ -n "$tool" ] || find_program "$names" || refuse "the host has no package manager that skep knows"
     [ -z "$url" ] || [ "$tool" != pacman ] || refuse "skep cannot add a repository to pacman; use a file block"
     [ -z "$url" ] || [ -n "$key" ] || [ "$tool" != apk ] || refuse "apk needs the repository's key"
 }
 
 package_read() {
     for name in $names; do
-        if is_installed "$name"; then say exists; say names "$name"; fi
+        if is_provided "$name"; then say exists; say names "$name"; fi
+        if [ "$name $program" = 'restic restic' ]; then
+            if find_program restic; then say_restic "$found"; elif [ -z "$url" ]; then say_candidate; fi
+        fi
         if [ -e "$store/package/$name" ]; then say managed; say removal "$name is uninstalled"; fi
     done
     [ -n "$url" ] || return 0
@@ -125,7 +157,7 @@ package_apply() {
     [ -z "$url" ] || keeps repository || add_repository
     if keeps repository; then dropped=$(printf '%s\n' "$dropped" | sed '/^@/d'); fi
     set --
-    for name in $names; do keeps names || is_installed "$name" || set -- "$@" "$name"; done
+    for name in $names; do keeps names || is_provided "$name" || set -- "$@" "$name"; done
     if [ $# != 0 ]; then
         # Outside the transaction, because what a failed installation leaves behind is skep's too.
         for name; do : > "$store/package/$name"; done

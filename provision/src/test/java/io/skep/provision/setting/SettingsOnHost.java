@@ -136,6 +136,19 @@ final class SettingsOnHost implements AutoCloseable {
         };
     }
 
+    /** Returns what the host reports about a setting under a name, as the plan's checks get it. */
+    List<String> reported(Resource setting, String name) throws Exception {
+        return SettingReadings.of(context)
+                .read(
+                        context,
+                        new RefreshTarget(
+                                setting.address(), Optional.of(setting.spec()), Optional.empty(), Entries.NONE),
+                        Address.parse("host.real"))
+                .getFirst()
+                .answer()
+                .all(name);
+    }
+
     private Observed read(Resource setting) throws InterruptedException {
         return type(setting)
                 .read(

@@ -43,10 +43,15 @@ final class VolumePrograms {
                 "restic",
                 Stream.concat(Stream.of("role=manager"), hosts.distinct()).toList(),
                 location);
+        // The hosts that a restic block selects are taken off the package when the settings are expanded.
+        Set<Address> archives = Set.copyOf(resources
+                .subMap(Address.lowerBound(Kinds.RESTIC), Address.upperBound(Kinds.RESTIC))
+                .keySet());
         for (Resource volume : backedUp) {
             resources.computeIfPresent(volume.address().as(Kinds.BACKUP), (address, backup) -> {
                 SortedSet<Address> dependencies = new TreeSet<>(backup.dependencies());
                 dependencies.add(RESTIC);
+                dependencies.addAll(archives);
                 return new Resource(address, backup.spec(), dependencies, backup.location());
             });
         }
@@ -57,7 +62,7 @@ final class VolumePrograms {
         Entries spec = context.change(setting) instanceof Change.Delete delete
                 ? delete.before()
                 : context.spec(setting).orElse(Entries.NONE);
-        return Set.of(RSYNC, RESTIC).contains(setting.block())
+        return (setting.is(Kinds.RESTIC) || Set.of(RSYNC, RESTIC).contains(setting.block()))
                 && spec.get(Kinds.HOST).equals(Values.text(host.toString()));
     }
 

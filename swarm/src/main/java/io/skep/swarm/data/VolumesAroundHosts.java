@@ -123,7 +123,8 @@ public final class VolumesAroundHosts implements OrderRule {
                 if (routes.hasLeftBy(host, leg)) {
                     // Only a new member is of no use before its steps.
                     ordered &= order(graph, own.getLast(), step) || context.change(resource) instanceof Change.Update;
-                } else if (context.change(resource) instanceof Change.Create && resource.is(Kinds.PACKAGE)) {
+                } else if (context.change(resource) instanceof Change.Create
+                        && (resource.is(Kinds.PACKAGE) || resource.is(Kinds.RESTIC))) {
                     order(graph, own.getLast(), step);
                 } else {
                     ordered &= order(graph, step, own.getFirst());
@@ -136,7 +137,8 @@ public final class VolumesAroundHosts implements OrderRule {
     private static List<Address> resourcesOf(PlanContext context, Address host) {
         return Stream.concat(
                         Stream.of(host.node(), host.engine(), host),
-                        context.addresses(Kinds.PACKAGE).stream()
+                        Stream.of(Kinds.PACKAGE, Kinds.RESTIC)
+                                .flatMap(kind -> context.addresses(kind).stream())
                                 .filter(setting -> VolumePrograms.isProgramOn(context, setting, host)))
                 .toList();
     }

@@ -81,6 +81,11 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_while_the_source_of_restic_changes() throws Exception {
+        runSeries(new Series("restic", ResticScenarios::scenario, Math.ceilDiv(RUNS, 30)));
+    }
+
+    @Test
     void invariants_hold_in_the_long_runs_of_real_hosts() throws Exception {
         runSeries(new Series("long", LongScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 300), 500)));
     }

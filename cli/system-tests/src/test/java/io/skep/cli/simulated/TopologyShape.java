@@ -260,6 +260,7 @@ public record TopologyShape(
             text.append(render(SettingScenarios.SCHEDULED, "schedule"));
             String backup = render(
                     "backup { repository = \"s3:https://backups.example/%s\"  password = var.password }\n", "backup");
+            text.append(ResticScenarios.render(this));
             volumes()
                     .forEach((name, host) ->
                             text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));

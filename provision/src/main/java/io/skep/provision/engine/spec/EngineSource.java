@@ -4,9 +4,11 @@ import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Where an engine is installed from: the {@code source} attribute of an engine block. */
 public enum EngineSource {
@@ -28,6 +30,7 @@ public enum EngineSource {
     public static final String URL = "url";
     public static final String FINGERPRINT = "fingerprint";
     public static final String CHANNEL = "channel";
+    public static final String URL_PATTERN = "(https?|file)://?[^\\s@'\"\\[\\]]+";
     public static final String FILE = "file";
     public static final String SHA256 = "sha256";
 
@@ -54,6 +57,24 @@ public enum EngineSource {
             FILE,
             new Type.Text(),
             "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
+
+    /** Returns the errors in a block that names a file and its checksum. */
+    public static List<String> validateFile(String name, EngineSpec.SourceFile block) {
+        List<String> problems = new ArrayList<>();
+        Optional<String> url = block.url();
+        if (url.isPresent() == block.file().isPresent()) {
+            problems.add(
+                    name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
+        }
+        url.filter(text -> !text.matches(URL_PATTERN))
+                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
+                        + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
+        if (!block.sha256().matches("[0-9A-Fa-f]{64}")) {
+            problems.add(name
+                    + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
+        }
+        return problems;
+    }
 
     /** Returns the name of this source in a topology. */
     public String keyword() {

@@ -72,6 +72,12 @@ public final class BundleCommand implements Callable<Integer> {
             description = "Include this image in addition to those of the services. Repeatable.")
     private final List<String> images = new ArrayList<>();
 
+    @Option(
+            names = "--restic",
+            paramLabel = "FILE",
+            description = "Include this archive of restic. A restic block then names the bundle as its file.")
+    private @Nullable Path restic;
+
     @Override
     public Integer call() throws InterruptedException {
         Optional<Topology> topology = loadTopology();
@@ -84,7 +90,11 @@ public final class BundleCommand implements Callable<Integer> {
                         print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
         SortedSet<String> imageNames = required.withAdditional(images).names();
         Path file = skep.directory().resolve(outputFile);
-        BundleManifest manifest = new BundleBuilder(file, selectEngine(imageNames.isEmpty()), imageNames)
+        BundleManifest manifest = new BundleBuilder(
+                        file,
+                        selectEngine(imageNames.isEmpty()),
+                        imageNames,
+                        Optional.ofNullable(restic).map(skep.directory()::resolve))
                 .build(LocalPrograms.system(this::print));
         print("Wrote %s (%s): %s and %d %s for %s."
                 .formatted(

@@ -1,0 +1,117 @@
+package io.skep.cli.simulated;
+
+import static io.skep.cli.simulated.ResticScenarios.block;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which hosts get restic from where, and in what order. */
+class ResticSettingsTest {
+
+    private static final String BINARY = "/usr/local/bin/restic";
+    private static final String TOPOLOGY = """
+            skep { name = "shop" }
+            variable "password" { sensitive = true }
+            host "n" {
+              for_each = { a = "manager", b = "worker", c = "worker" }
+              name     = each.key
+              driver "simulated" {}
+              engine {}
+              swarm { role = each.value }
+            }
+            volume "db" {
+              host = host.n["b"]
+              backup { repository = "s3:https://s3.invalid/db"  password = var.password }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace clock = new FakePace();
+    private SimulatedWorld fleet;
+
+    @BeforeEach
+    void open() {
+        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void an_archive_takes_the_place_of_the_package_without_a_gap() throws IOException {
+        apply("");
+        String all = block("all", "", "1");
+        assertThat(apply(all)).containsSubsequence("restic " + BINARY + " on b: done", "Undo package skep_restic on b");
+        assertThat(run(0, "state list")).doesNotContain("skep_restic");
+        assertThat(fleet.file("a", BINARY)).contains("1".repeat(64));
+        assertThat(fleet.file("c", BINARY)).isEmpty();
+
+        String listed = block("arm", "hosts = [host.n[\"b\"]]", "2");
+        apply(all + listed);
+        assertThat(fleet.file("a", BINARY)).contains("1".repeat(64));
+        assertThat(fleet.file("b", BINARY)).contains("2".repeat(64));
+
+        fleet.write("b", BINARY, "self-updated");
+        assertThat(run(0, "status")).contains("restic.arm[\"b\"] was changed outside of skep");
+        assertThat(apply(listed)).containsSubsequence("Configure package skep_restic on a: done", "Undo restic");
+        assertThat(fleet.file("a", BINARY)).isEmpty();
+        assertThat(fleet.file("b", BINARY)).contains("2".repeat(64));
+        assertThat(run(0, "state list")).contains("skep_restic[\"a\"]").doesNotContain("skep_restic[\"b\"]");
+    }
+
+    @Test
+    void the_engine_does_not_wait_for_restic_but_the_backups_do() throws IOException {
+        assertThat(apply(block("one", "hosts = [host.n[\"b\"]]", "1")))
+                .containsSubsequence("Install Docker Engine on a", "Configure package skep_restic on a")
+                .containsSubsequence("restic " + BINARY + " on b: done", "Open the backup repository");
+    }
+
+    @Test
+    void mistakes_are_refused_before_anything_changes() throws IOException {
+        Files.writeString(directory.resolve("restic.bz2"), "<html>");
+        Map<String, String> mistakes = Map.of(
+                block("one", "", "1") + block("two", "", "2"),
+                "8 Conflicting settings",
+                "restic \"r\" {\n archive { file = \"restic.bz2\" }\n}",
+                "1 archive.sha256 is required",
+                block("r", "", "1").replace("url =", "file = \"restic.bz2\"  url ="),
+                "1 exactly one of file",
+                block("r", "", "1").replaceAll("url = \\S+", "file = \"restic.bz2\""),
+                "8 cannot install restic.bz2 on a, b: its SHA-256 is");
+        for (Map.Entry<String, String> mistake : mistakes.entrySet()) {
+            Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + mistake.getKey());
+            String[] statusAndText = mistake.getValue().split(" ", 2);
+            assertThat(run(Integer.parseInt(statusAndText[0]), "plan")).contains(statusAndText[1]);
+        }
+    }
+
+    private String apply(String blocks) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + blocks);
+        String output = run(0, "apply -auto-approve");
+        run(0, "plan -detailed-exitcode");
+        return output;
+    }
+
+    private String run(int exit, String command) {
+        RunResult result = new SimulatedSkep(directory, fleet, clock)
+                .with(Map.of("SKEP_VAR_password", "hunter"))
+                .run(command.split(" ", -1));
+        String output = (result.out() + result.err()).replaceAll("\\s+", " ");
+        assertThat(result.exit()).as(output).isEqualTo(exit);
+        return output;
+    }
+}

@@ -1,0 +1,73 @@
+package io.skep.provision.setting;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.setting.SettingCall.Answer;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The restic that a setting gives its host.
+ *
+ * @param version a version, {@link #NONE} if the system has no package, or empty if that is not known
+ * @param reported whether the host said so; otherwise it follows from the name of an image or an archive
+ */
+record HostRestic(String version, boolean reported) {
+
+    static final String NONE = "none";
+
+    private static final Pattern RELEASE = Pattern.compile("restic[_-]v?(\\d+\\.\\d+\\.\\d+)[^/]*$");
+
+    /** The systems whose package is missing or old, by the names of their images. */
+    private static final Map<String, String> PACKAGES = Map.of(
+            "\\b(rocky|alma|rhel|centos|oracle-?linux|al2023|amzn2|amazon-?linux)", NONE,
+            "ubuntu.*20[.-]?04(?!\\d)|focal", "0.9.6",
+            "ubuntu.*22[.-]?04(?!\\d)|jammy", "0.12.1",
+            "debian.11(?!\\d)|bullseye", "0.11.0");
+
+    static HostRestic of(Address setting, SettingSpec spec, Entries host, Optional<Answer> answer) {
+        Optional<String> reported = answer.stream()
+                .flatMap(said -> Stream.of("version", "candidate").flatMap(name -> said.all(name).stream()))
+                .findFirst();
+        if (reported.isPresent()) {
+            return new HostRestic(reported.get(), true);
+        } else if (setting.is(Kinds.RESTIC)) {
+            Matcher release = RELEASE.matcher(spec.archiveFile().location());
+            return new HostRestic(release.find() ? release.group(1) : "", false);
+        } else if (spec.repository().isPresent() || !spec.names().contains("restic")) {
+            return new HostRestic("", false);
+        }
+        String system = answer.map(said -> said.all("system").stream())
+                .orElseGet(() -> images(host))
+                .collect(Collectors.joining(" "))
+                .toLowerCase(Locale.ROOT);
+        return new HostRestic(
+                PACKAGES.entrySet().stream()
+                        .filter(known ->
+                                Pattern.compile(known.getKey()).matcher(system).find())
+                        .map(Map.Entry::getValue)
+                        .max(String::compareTo)
+                        .orElse(""),
+                false);
+    }
+
+    private static Stream<String> images(Entries settings) {
+        return settings.entries().entrySet().stream().flatMap(field -> switch (field.getValue()) {
+            case Value.Text(String text) when field.getKey().matches("image|image_family|template") -> Stream.of(text);
+            case Entries inner when !field.getKey().matches("tags|labels") -> images(inner);
+            default -> Stream.empty();
+        });
+    }
+
+    /** Returns whether it cannot read repository format 2, which 0.14 and later create. */
+    boolean isOld() {
+        return version.matches("0\\.(\\d|1[0-3])(\\D.*)?");
+    }
+}

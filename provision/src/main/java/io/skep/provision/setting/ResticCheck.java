@@ -1,0 +1,204 @@
+package io.skep.provision.setting;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hook.HookType;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.bundle.Architecture;
+import io.skep.provision.facts.TopologyFacts;
+import io.skep.provision.resource.OnHostType;
+import io.skep.provision.setting.ResticSurvey.Format;
+import io.skep.provision.setting.SettingCall.Answer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Says where a host would have no restic, or one that is too old for a repository, and where an archive cannot be used. Refuses
+ * only what is certain to fail.
+ */
+public final class ResticCheck implements PlanCheck {
+
+    /** Hosts with the same finding share a diagnostic, in which they stand between its two halves. */
+    private record Finding(boolean certain, String summary, String before, String after, String hint) {}
+
+    /** A host's restic, which is certain if the host reported it and nothing else in the plan may bring another. */
+    private record Expected(HostRestic restic, boolean certain, boolean changes) {}
+
+    @Override
+    public Optional<Record> survey(ReadContext context, SurveyScope scope) throws InterruptedException {
+        return ResticSurvey.read(context, scope);
+    }
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        Check check = new Check(
+                context,
+                context.survey(ResticSurvey.class).orElseGet(() -> new ResticSurvey(Map.of(), Map.of())),
+                new TreeMap<>(),
+                new LinkedHashMap<>());
+        Stream.of(Kinds.PACKAGE, Kinds.RESTIC)
+                .flatMap(kind -> context.desiredAddresses(kind).stream())
+                .filter(ResticSettings::installsRestic)
+                .forEach(check::setting);
+        context.desiredAddresses(Kinds.BACKUP).forEach(check::backup);
+        List<Diagnostic> diagnostics = new ArrayList<>();
+        check.findings.forEach((finding, hosts) -> {
+            Diagnostic error = Diagnostic.error(
+                            finding.summary(), finding.before() + Wording.list(hosts, 5) + finding.after())
+                    .withHint(finding.hint());
+            diagnostics.add(finding.certain() ? error : error.asWarning());
+        });
+        return diagnostics;
+    }
+
+    private record Check(
+            PlanContext context,
+            ResticSurvey survey,
+            SortedMap<Address, Expected> hosts,
+            Map<Finding, List<String>> findings) {
+
+        void setting(Address setting) {
+            SettingSpec spec = SettingSpec.of(spec(setting));
+            Address host = spec.hostAddress();
+            Optional<Answer> answer = context.survey(SettingReadings.class)
+                    .map(readings -> readings.desired().get(setting))
+                    .filter(_ -> !(context.change(host) instanceof Change.Replace));
+            HostRestic restic = HostRestic.of(setting, spec, spec(host), answer);
+            boolean isMissing = restic.version().equals(HostRestic.NONE);
+            List<SettingSpec> others = isMissing || restic.isOld() ? otherChanges(host) : List.of();
+            boolean certain = restic.reported()
+                    && others.isEmpty()
+                    && context.desiredAddresses(HookType.KIND).stream().noneMatch(this::changes);
+            hosts.put(host, new Expected(restic, certain, changes(setting)));
+            if (!changes(setting)) {
+                return;
+            } else if (setting.is(Kinds.RESTIC)) {
+                archive(setting, spec, answer);
+            } else if (isMissing
+                    && others.stream()
+                            .flatMap(other -> other.names().stream())
+                            .noneMatch(name -> name.matches(".*(epel|spal|restic).*"))) {
+                add(
+                        host,
+                        new Finding(
+                                certain,
+                                "System has no restic package",
+                                "Backups need restic on ",
+                                restic.reported()
+                                        ? ", but it is not installed there, and no enabled repository has it."
+                                        : ", but that system has no such package by default.",
+                                ResticSettings.ADVICE
+                                        + " Or add a repository that has it, such as EPEL, or install it by hand."));
+            }
+        }
+
+        private void archive(Address setting, SettingSpec spec, Optional<Answer> answer) {
+            ResticSurvey.Content content = survey.archives().get(spec.archiveFile());
+            if (content == null || answer.filter(said -> said.has("version")).isPresent()) {
+                return;
+            }
+            Optional<String> mismatch = answer.stream()
+                    .flatMap(said -> said.all("machine").stream())
+                    .flatMap(machine -> Architecture.ofKernel(machine).stream())
+                    .flatMap(own -> content.architecture().stream()
+                            // Most 64-bit Arm processors run 32-bit programs too.
+                            .filter(built -> built != own && !(built == Architecture.ARM && own == Architecture.ARM64))
+                            .map(built -> "it is for " + built.dockerName() + ", not " + own.dockerName()))
+                    .findFirst();
+            content.problem()
+                    .or(() -> mismatch)
+                    .ifPresent(problem -> add(
+                            spec.hostAddress(),
+                            new Finding(
+                                    true,
+                                    "restic archive cannot be used",
+                                    setting.block() + " cannot install "
+                                            + spec.archiveFile().location() + " on ",
+                                    ": " + problem + ".",
+                                    mismatch.isPresent()
+                                            ? "Write one restic block for each architecture, and select its hosts with \"hosts\"."
+                                            : "Correct the block's file and sha256.")));
+        }
+
+        void backup(Address backup) {
+            Address own = OnHostType.hostOf(backup, spec(backup));
+            Format format = survey.formats().getOrDefault(backup, Format.UNKNOWN);
+            String repository = "the repository of " + backup.as(Kinds.VOLUME);
+            // Whichever host opens a new repository first decides its format.
+            boolean mayBeTwo = format == Format.UNKNOWN
+                    || (format == Format.ABSENT
+                            && context.desiredAddresses(Kinds.BACKUP).stream()
+                                    .filter(other -> spec(other)
+                                            .get("repository")
+                                            .equals(spec(backup).get("repository")))
+                                    .anyMatch(other -> !isOld(OnHostType.hostOf(other, spec(other)))));
+            if (format != Format.TWO && !(mayBeTwo && (changes(backup) || !isOld(own)))) {
+                return;
+            }
+            String reason = format == Format.TWO
+                    ? " cannot read " + repository + ", whose format needs 0.14 or later."
+                    : " cannot read " + repository + " if restic 0.14 or later creates it, or has created it.";
+            hosts.forEach((host, expected) -> {
+                boolean isOwn = host.equals(own);
+                boolean isManager =
+                        TopologyFacts.SwarmNode.of(spec(host.node())).isManager();
+                if (expected.restic().isOld() && (isOwn || (isManager && !isOld(own)))) {
+                    add(
+                            host,
+                            new Finding(
+                                    isOwn
+                                            && format == Format.TWO
+                                            && expected.certain()
+                                            && (changes(backup) || expected.changes()),
+                                    "restic is too old for the repository",
+                                    "restic " + expected.restic().version() + " on ",
+                                    reason
+                                            + (isOwn
+                                                    ? " The volume could be neither backed up nor restored there."
+                                                    : " Its snapshots could not be listed once " + own.label()
+                                                            + " is lost."),
+                                    ResticSettings.ADVICE));
+                }
+            });
+        }
+
+        private boolean isOld(Address host) {
+            Expected expected = hosts.get(host);
+            return expected != null && expected.restic().isOld();
+        }
+
+        /** Returns the changing settings of a host that may add a repository, or install restic themselves. */
+        private List<SettingSpec> otherChanges(Address host) {
+            return Stream.of(SettingKind.PACKAGE, SettingKind.FILE, SettingKind.UNIT, SettingKind.COMMAND)
+                    .flatMap(kind -> context.desiredAddresses(kind.keyword()).stream())
+                    .filter(other -> SettingCall.programOf(other).isEmpty() && changes(other))
+                    .map(other -> SettingSpec.of(spec(other)))
+                    .filter(other -> other.hostAddress().equals(host))
+                    .toList();
+        }
+
+        private boolean changes(Address address) {
+            return SettingType.changesHost(context.change(address));
+        }
+
+        private Entries spec(Address address) {
+            return context.spec(address).orElse(Entries.NONE);
+        }
+
+        private void add(Address host, Finding finding) {
+            findings.computeIfAbsent(finding, _ -> new ArrayList<>()).add(host.label());
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.skep.provision.setting;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.OrderRule.SurveyScope;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.bundle.Architecture;
+import io.skep.provision.bundle.LocalFile;
+import io.skep.provision.bundle.ResticArchive;
+import io.skep.provision.engine.installer.InstallerFile;
+import io.skep.provision.resource.OnHostType;
+import io.skep.provision.setting.SettingCall.Answer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What {@link ResticCheck} needs to know besides the hosts' settings.
+ *
+ * @param archives what is in the local archives that a host may need
+ * @param formats the format of each backup's repository, if some host's restic is old
+ */
+record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> formats) {
+
+    enum Format {
+        ONE,
+        TWO,
+        ABSENT,
+        UNKNOWN
+    }
+
+    record Content(Optional<Architecture> architecture, Optional<String> problem) {}
+
+    /** An old restic names the format by refusing it. Only the verdict is printed, since an error may quote credentials. */
+    static final String SCRIPT = """
+            eval "$(cat)"
+            case $(timeout "$1" restic cat config --no-lock --no-cache 2>&1) in
+            *'"version": 1,'*) echo ONE ;;
+            *'"version": 2,'* | *'unsupported repository version'*) echo TWO ;;
+            *'unable to open config file'*'no such file'* | *'does not exist'*) echo ABSENT ;;
+            esac
+            """;
+
+    static Optional<Record> read(ReadContext context, SurveyScope scope) throws InterruptedException {
+        SortedMap<Address, Entries> backups = scope.desired().apply(Kinds.BACKUP);
+        SortedMap<Address, Entries> settings = new TreeMap<>(scope.desired().apply(Kinds.RESTIC));
+        if (!backups.isEmpty()) {
+            settings.putAll(scope.desired().apply(Kinds.PACKAGE));
+            settings.keySet().removeIf(setting -> !ResticSettings.installsRestic(setting));
+        }
+        if (settings.isEmpty()) {
+            return Optional.empty();
+        }
+        SortedMap<Address, Entries> hosts = scope.desired().apply(Kinds.HOST);
+        ResticSurvey survey = new ResticSurvey(new HashMap<>(), new HashMap<>());
+        List<Address> withRestic = new ArrayList<>();
+        boolean anyOld = false;
+        for (Map.Entry<Address, Entries> setting : settings.entrySet()) {
+            SettingSpec spec = SettingSpec.of(setting.getValue());
+            Entries host = hosts.getOrDefault(spec.hostAddress(), Entries.NONE);
+            Optional<Answer> answer =
+                    Optional.ofNullable(SettingReadings.of(context).desired().get(setting.getKey()));
+            // The plan may yet replace the host, so its image counts too.
+            anyOld |= HostRestic.of(setting.getKey(), spec, host, answer).isOld()
+                    || HostRestic.of(setting.getKey(), spec, host, Optional.empty())
+                            .isOld();
+            if (answer.filter(said -> said.has("version")).isPresent()) {
+                withRestic.add(spec.hostAddress());
+            } else if (setting.getKey().is(Kinds.RESTIC)
+                    && !OpaqueValues.containsUnknown(setting.getValue().get("archive"))) {
+                survey.examine(context, spec.archiveFile(), host);
+            }
+        }
+        if (anyOld) {
+            for (Map.Entry<Address, Entries> backup : backups.entrySet()) {
+                survey.formats.put(backup.getKey(), format(context, backup.getKey(), backup.getValue(), withRestic));
+            }
+        }
+        return Optional.of(survey);
+    }
+
+    /** A simulated host needs no archive, and the directory of a test has none. */
+    private void examine(ReadContext context, InstallerFile archive, Entries host) {
+        if (archive.isUrl()
+                || archives.containsKey(archive)
+                || (HostOutputs.of(host).driver().equals(Optional.of("simulated"))
+                        && !LocalFile.exists(context.directory(), archive.location()))) {
+            return;
+        }
+        try (LocalFile local = ResticArchive.open(context.directory(), archive.location(), archive.sha256())) {
+            archives.put(archive, new Content(ResticArchive.architecture(local.path()), Optional.empty()));
+        } catch (IOException e) {
+            archives.put(archive, new Content(Optional.empty(), Optional.of(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private static Format format(ReadContext context, Address address, Entries values, List<Address> withRestic)
+            throws InterruptedException {
+        if (OpaqueValues.containsUnknown(values)) {
+            return Format.UNKNOWN;
+        }
+        BackupSpec backup = BackupSpec.of(values);
+        Address own = OnHostType.hostOf(address, values);
+        // Such a location means something else on each host.
+        boolean isLocal = backup.repository().matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
+        Duration limit = TimeLimits.scale(Duration.ofSeconds(15));
+        Command probe = Command.readOnly("sh", "-c", SCRIPT, "sh", Long.toString(limit.toSeconds()))
+                .withInput(backup.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8))
+                .withTimeout(limit.multipliedBy(2));
+        for (Address host : Stream.concat(Stream.of(own), isLocal ? Stream.empty() : withRestic.stream())
+                .filter(withRestic::contains)
+                .distinct()
+                .limit(2)
+                .toList()) {
+            try {
+                String verdict =
+                        context.connectReadOnly(host).query(probe).stdout().strip();
+                if (verdict.matches("ONE|TWO|ABSENT")) {
+                    return Format.valueOf(verdict);
+                }
+            } catch (RemoteException e) {
+                context.progress(
+                        "warning: " + host.label() + " was not asked for the format of the repository of volume "
+                                + backup.volume() + ": " + e.getMessage());
+            }
+        }
+        return Format.UNKNOWN;
+    }
+}
