@@ -35,6 +35,7 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
     private static final String SCRIPT = Scripts.load(BackupRepository.class, "repository.sh");
     private static final String MARKER = "skep-repository";
     private static final String SERIES = "series:";
+    private static final String TOO_OLD = "unsupported repository version";
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int ABSENT = 10;
 
@@ -56,6 +57,19 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
         return withSettings(Command.readOnly(words(Stream.concat(
                 Stream.of("snapshots", "--json", "--no-lock", "--host=" + topology),
                 Stream.of(Quality.values()).map(quality -> "--tag=" + quality.tag(spec.volume()))))));
+    }
+
+    /** Returns the repository's format, or empty if it certainly does not exist. An old restic names it by refusing it. */
+    public Optional<Integer> format(ReadContext context) throws RemoteException, InterruptedException {
+        CommandResult result = context.connectReadOnly(host)
+                .query(withSettings(Command.readOnly(words(Stream.of("cat", "config", "--no-lock")))));
+        if (result.stderr().contains(TOO_OLD)) {
+            return Optional.of(2);
+        } else if (result.exitCode() == ABSENT) {
+            return Optional.empty();
+        }
+        requireSuccess(result);
+        return Optional.of(result.stdout().contains("\"version\": 1,") ? 1 : 2);
     }
 
     public Command initCommand() {
@@ -130,7 +144,10 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
                 .advising(NextStep.manual(
                         cause.contains("wrong password")
                                 ? "Set the backup's password to the one that the repository has. `restic key add` gives it another."
-                                : "Check the backup's repository and environment, and that " + host.label()
-                                        + " can reach the repository."));
+                                : cause.contains(TOO_OLD)
+                                        ? "Give " + host.label()
+                                                + " restic 0.14 or later, with the block restic \"release\" { archive { url = \"...\"  sha256 = \"...\" } }."
+                                        : "Check the backup's repository and environment, and that " + host.label()
+                                                + " can reach the repository."));
     }
 }

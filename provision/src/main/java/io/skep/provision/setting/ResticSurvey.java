@@ -2,12 +2,11 @@ package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.OrderRule.SurveyScope;
-import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
@@ -18,8 +17,6 @@ import io.skep.provision.engine.installer.InstallerFile;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SettingCall.Answer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,16 +42,6 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
     }
 
     record Content(Optional<Architecture> architecture, Optional<String> problem) {}
-
-    /** An old restic names the format by refusing it. Only the verdict is printed, since an error may quote credentials. */
-    static final String SCRIPT = """
-            eval "$(cat)"
-            case $(timeout "$1" restic cat config --no-lock --no-cache 2>&1) in
-            *'"version": 1,'*) echo ONE ;;
-            *'"version": 2,'* | *'unsupported repository version'*) echo TWO ;;
-            *'unable to open config file'*'no such file'* | *'does not exist'*) echo ABSENT ;;
-            esac
-            """;
 
     static Optional<Record> read(ReadContext context, SurveyScope scope) throws InterruptedException {
         SortedMap<Address, Entries> backups = scope.desired().apply(Kinds.BACKUP);
@@ -118,25 +105,18 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         Address own = OnHostType.hostOf(address, values);
         // Such a location means something else on each host.
         boolean isLocal = backup.repository().matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
-        Duration limit = TimeLimits.scale(Duration.ofSeconds(15));
-        Command probe = Command.readOnly("sh", "-c", SCRIPT, "sh", Long.toString(limit.toSeconds()))
-                .withInput(backup.exports(context.ownership().topology()).getBytes(StandardCharsets.UTF_8))
-                .withTimeout(limit.multipliedBy(2));
         for (Address host : Stream.concat(Stream.of(own), isLocal ? Stream.empty() : withRestic.stream())
                 .filter(withRestic::contains)
                 .distinct()
                 .limit(2)
                 .toList()) {
             try {
-                String verdict =
-                        context.connectReadOnly(host).query(probe).stdout().strip();
-                if (verdict.matches("ONE|TWO|ABSENT")) {
-                    return Format.valueOf(verdict);
-                }
+                return BackupRepository.on(context, backup, host)
+                        .format(context)
+                        .map(version -> version == 1 ? Format.ONE : Format.TWO)
+                        .orElse(Format.ABSENT);
             } catch (RemoteException e) {
-                context.progress(
-                        "warning: " + host.label() + " was not asked for the format of the repository of volume "
-                                + backup.volume() + ": " + e.getMessage());
+                context.progress("warning: the format of a repository is not known: " + e.getMessage());
             }
         }
         return Format.UNKNOWN;

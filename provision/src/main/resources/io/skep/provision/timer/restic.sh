@@ -5,6 +5,9 @@
 # Only a good snapshot has the volume's name as a tag. Any other has NAME:REASON, so no command can take it for a good one. The tag
 # series:N follows the data through moves and restores, and sets a volume's snapshots apart from those of an earlier one of its name.
 
+# cron's PATH would find a package's restic before that of an archive.
+if [ -x /usr/local/bin/restic ]; then PATH=/usr/local/bin:$PATH; fi
+
 fail() { failure=$1; exit 1; }
 containers() { docker ps --filter "volume=$name" "$@"; }
 tasks() { containers --filter "label=com.docker.swarm.service.name${service:+=$service}" "$@"; }

@@ -4,7 +4,6 @@ import static io.skep.provision.setting.SettingsOnHost.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.remote.Command;
 import io.skep.provision.bundle.FileDigest;
 import io.skep.provision.lab.LabHost;
 import java.io.OutputStream;
@@ -58,10 +57,10 @@ class RealResticTest {
             Resource bare = archive("file", RESTIC.toString(), RESTIC);
             host.apply(bare);
 
-            assertThat(format(host)).isEqualTo("ABSENT");
-            for (String version : List.of("1", "2")) {
+            assertThat(host.repositoryFormat("/srv/r", "p")).isEmpty();
+            for (int version : List.of(1, 2)) {
                 host.exec("rm -rf /srv/r; RESTIC_PASSWORD=p restic -r /srv/r init --repository-version " + version);
-                assertThat(format(host)).isEqualTo(version.equals("1") ? "ONE" : "TWO");
+                assertThat(host.repositoryFormat("/srv/r", "p")).contains(version);
             }
 
             host.remove(bare);
@@ -100,12 +99,6 @@ class RealResticTest {
                     """);
             assertThat(host.reported(PACKAGE, "candidate")).containsExactly("0.13.1");
         }
-    }
-
-    private static String format(SettingsOnHost host) {
-        return host.exec("echo export RESTIC_REPOSITORY=/srv/r RESTIC_PASSWORD=p | "
-                        + Command.quoteAll(List.of("sh", "-c", ResticSurvey.SCRIPT, "sh", "60")))
-                .strip();
     }
 
     private static Resource archive(String field, String location, Path content) throws Exception {

@@ -12,6 +12,8 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -147,6 +149,11 @@ final class SettingsOnHost implements AutoCloseable {
                 .getFirst()
                 .answer()
                 .all(name);
+    }
+
+    Optional<Integer> repositoryFormat(String repository, String password) throws Exception {
+        BackupSpec backup = BackupSpec.of(Values.textEntries(Map.of("repository", repository, "password", password)));
+        return BackupRepository.on(context, backup, Address.parse("host.real")).format(context);
     }
 
     private Observed read(Resource setting) throws InterruptedException {
