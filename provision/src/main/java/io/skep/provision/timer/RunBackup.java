@@ -8,6 +8,9 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a volume's backup script now. The backup goes on if skep stops waiting for it.
@@ -43,9 +46,16 @@ public record RunBackup(Address address, Address target, String volume, String s
             }
         });
         if (!result.isSuccess()) {
+            // The script indents what the user's command printed, and ends with the failure.
+            List<String> lines = result.stdout().lines().toList();
+            String failure = lines.isEmpty() ? "it printed nothing" : lines.getLast();
             throw new RemoteException(
-                    subject + " failed on " + target.label() + ": "
-                            + result.stdout().lines().reduce("", (_, later) -> later),
+                    Stream.concat(
+                                    Stream.of(subject + " failed on " + target.label() + ": " + failure),
+                                    lines.stream()
+                                            .filter(line ->
+                                                    line.startsWith("    ") && failure.contains(" exited with ")))
+                            .collect(Collectors.joining("\n")),
                     false);
         }
         return Entries.NONE;

@@ -97,7 +97,9 @@ drill() { # [now]
     12[4-7] | 137 | 143) [ $(($(date +%s) - began)) -lt "$seconds" ] || failure="the check did not end within $seconds seconds" ;;
     *)
         verdict=$failure
-        [ "$newest" != "$good" ] || reclassify "$name" "$name:failed-drill"
+        # A check that has never passed may itself be wrong.
+        passed=$(readlink "$state/good") || passed=0
+        if [ "$newest" = "$good" ] && [ "$passed" -ge "$(date -r "$0" +%s)" ]; then reclassify "$name" "$name:failed-drill"; fi
         failure=$verdict ;;
     esac
 }

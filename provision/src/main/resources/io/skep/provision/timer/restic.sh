@@ -51,13 +51,13 @@ logged() {
     status=$(cat "$run/status")
 }
 
-# Runs the user's command, whose output may be too much for the memory, and fails with its last line.
+# Runs the user's command, and prints the end of its output, indented. All of it may be too much for the memory.
 run_command() { # DESCRIPTION COMMAND...
     description=$1
     shift
-    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tail -c 4000 | tail -n 20 | tee "$run/log"
+    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tail -c 4000 | awk 'NF { print "    " $0 }' | tail -n 20 | tee "$run/log"
     status=$(cat "$run/status")
-    last=$(tr -cd '\n -~' < "$run/log" | grep '[^ ]' | tail -n 1 | cut -c 1-300)
+    last=$(tr -cd '\n -~' < "$run/log" | tail -n 1 | cut -c 5-300)
     failure="$description exited with $status${last:+: $last}"
 }
 

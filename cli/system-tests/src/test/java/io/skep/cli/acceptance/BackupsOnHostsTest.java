@@ -39,6 +39,9 @@ class BackupsOnHostsTest {
                 command    = ["sh", "-c", "echo dumped > /data/dump"]
                 service    = "db-true"
                 stop       = true
+                drill {
+                  command = ["sh", "-c", "! ip address | grep eth && grep -x one /data/rows && rm /data/rows"]
+                }
               }
             }
             service "db" {
@@ -73,8 +76,9 @@ class BackupsOnHostsTest {
             shell(lab, "echo one > " + DATA + "/rows; rm /srv/starts");
             skep.succeed("volume", "backup", "db", PASSWORD);
             awaitServices(lab);
-            assertThat(skep.run("status", PASSWORD).text()).containsPattern("db +a +active .* ago\n");
+            assertThat(skep.run("status", PASSWORD).text()).containsPattern("db +a +active .* ago +none yet\n");
 
+            provesItself(skep, lab);
             survivesPowerLoss(skep, lab);
 
             shell(lab, "echo two > " + DATA + "/rows");
@@ -93,7 +97,7 @@ class BackupsOnHostsTest {
             List<String> snapshots = skep.run("volume", "snapshots", "db", PASSWORD)
                     .text()
                     .lines()
-                    .filter(line -> line.matches("[0-9a-f]{8} .*"))
+                    .filter(line -> line.matches("[0-9a-f]{8} .* good"))
                     .toList();
             assertThat(snapshots).hasSize(2);
             awaitServices(lab);
@@ -116,9 +120,9 @@ class BackupsOnHostsTest {
             assertThat(shell(lab, "cat " + DATA + "/rows")).containsExactly("one");
 
             skep.succeed("state", "rm", "backup.db");
-            assertThat(skep.run("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD)
-                            .text())
-                    .contains("already has snapshots", "skep volume restore db");
+            assertThat(skep.succeed("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD))
+                    .as("its own snapshots are not taken for those of an earlier volume")
+                    .doesNotContain("earlier volume");
             Await.that("the timer has cleared the failure")
                     .within(Duration.ofMinutes(3))
                     .until(
@@ -127,6 +131,24 @@ class BackupsOnHostsTest {
         } finally {
             lab.removeAll();
         }
+    }
+
+    /** Leaves the volume as it was, and a good snapshot of it as the newest. */
+    private static void provesItself(Skep skep, Lab lab) throws Exception {
+        skep.succeed("volume", "drill", "db", PASSWORD);
+        assertThat(shell(lab, "cat " + DATA + "/rows; docker volume ls -q")).containsExactly("one", "db");
+
+        shell(lab, "echo damaged > " + DATA + "/rows");
+        skep.succeed("volume", "backup", "db", PASSWORD);
+        shell(lab, "echo one > " + DATA + "/rows");
+        assertThat(skep.run("volume", "drill", "db", PASSWORD).text()).contains("the check exited with 1");
+        assertThat(skep.run("volume", "snapshots", "db", PASSWORD).text()).containsPattern("good\n.* failed-drill\n");
+        assertThat(skep.run("status", PASSWORD).text()).contains("The last drill of volume db failed");
+
+        shell(lab, "sh /etc/skep/timers/volume-db.backup now; sh /etc/skep/timers/volume-db.backup-drill now");
+        assertThat(shell(lab, "docker volume ls -q")).containsExactly("db");
+        awaitServices(lab);
+        shell(lab, "rm /srv/starts");
     }
 
     /** Kills a backup while the data is aside, and restarts the engine as a reboot would. */
