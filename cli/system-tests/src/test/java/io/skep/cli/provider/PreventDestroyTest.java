@@ -225,6 +225,29 @@ class PreventDestroyTest {
         assertThat(refused(stacks)).containsOnlyOnce(REFUSED).doesNotContain("shop-test_db");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            volume    | count = length(host.w) | host = host.w[count.index] | volume.data[1]
+            directory | path = "/srv/data"     | ''                         | directory.data["w-1"]
+            """)
+    void what_is_protected_does_not_go_with_its_host(String kind, String first, String second, String dropped)
+            throws IOException {
+        String two = MANAGER
+                + block(
+                        "host \"w\"",
+                        "count = 2",
+                        "driver \"simulated\" {}",
+                        "engine {}",
+                        "swarm { role = \"worker\" }")
+                + block(kind + " \"data\"", first, second, PROTECTED);
+        project.write(two).apply();
+        String one = two.replace("count = 2", "count = 1");
+        assertThat(refused(one)).contains(REFUSED, dropped);
+        assertThat(refused(one, "-target=host.w[1]")).contains(REFUSED, dropped);
+        assertThat(refused(two, "-destroy", "-target=host.w[1]")).contains(REFUSED, dropped);
+        assertThat(refused(two, "-destroy")).contains(REFUSED, dropped);
+    }
+
     @Test
     void the_tls_block_protects_its_authority() throws IOException {
         String topology = block("tls", PROTECTED)

@@ -138,6 +138,9 @@ class TargetsTest {
         assertThat(project.run(0, "plan", "-target=stack.shop"))
                 .contains("service.shop_web will be updated", "service.shop_db will be destroyed")
                 .doesNotContain("service.shop-test");
+        project.write("named/main.hcl", "stack \"s\" {\nname = \"legacy\"\ncompose = \"compose.yaml\"\n}")
+                .write(stacks + "module \"named\" { source = \"./named\" }");
+        assertThat(project.run(0, "plan", "-target=module.named")).contains("service.legacy_web");
         assertThat(project.run(0, "plan", "-exclude=stack.shop"))
                 .contains("service.shop-test_web")
                 .doesNotContain("service.shop_");
