@@ -64,6 +64,12 @@ undeclared() {
     done
 }
 
+# Prints each container that mounts the volume, and its task. The keeper has to stay, or a prune could remove the volume.
+users() {
+    all=$(containers --format '{{.Names}} {{.Label "com.docker.swarm.task.id"}}') || return
+    printf %s "$all" | sed '/^skep-keeper-[0-9]* $/d'
+}
+
 # The repository is opened first, so that the service does not wait for its lock. A container may just be starting.
 stop_tasks() {
     try cat config > /dev/null
@@ -72,11 +78,12 @@ stop_tasks() {
     aside=true
     mv _data stopped/_data
     sleep 1
-    others=$(containers --format '{{.ID}} {{.Label "com.docker.swarm.task.id"}}' | awk 'NF == 1')
-    running=$(containers --quiet)
+    running=$(users)
+    others=$(echo "$running" | sed -n 's/ $//p')
+    running=$(echo "$running" | cut -d ' ' -f 1)
     echo 'stopping the containers that mount the volume'
     [ -z "$running" ] || docker stop -t 300 $running > /dev/null || :
-    running=$(containers --quiet)
+    running=$(users)
     [ -z "$running" ]
     cd stopped || exit
 }
@@ -135,5 +142,7 @@ back_up() { # [now]
     failure=
 }
 
-# This runs every minute, because a power loss can leave the data aside.
-if [ -d "$volume/stopped/_data" ]; then (! lock -n || put_back); fi
+# This runs every minute, because a power loss can leave the data aside. The keeper has then failed to start.
+if [ -d "$volume/stopped/_data" ]; then
+    (lock -n || exit 0; put_back; for each in $(containers --all --quiet --filter label=io.skep.keeper); do docker start "$each" 8>&- || :; done)
+fi

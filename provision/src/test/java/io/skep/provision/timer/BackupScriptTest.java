@@ -48,7 +48,7 @@ class BackupScriptTest {
                 cd "$(dirname "$0")"
                 case "$*" in
                   info*) echo "$PWD/root" ;;
-                  ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n' ;;
+                  ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n'; echo 'skep-keeper-1 ' ;;
                   ps*) [ ! -e running ] || echo task1 ;;
                   inspect*) cat mounts ;;
                   exec*) shift 2; cd root/volumes/db/_data; "$@" ;;
@@ -330,6 +330,6 @@ class BackupScriptTest {
     }
 
     private String relocated(String script) {
-        return script.replaceAll("/(etc|run|var)/", directory + "/$1/");
+        return script.replaceAll("/(etc|run|var|usr/local)/", directory + "/$1/");
     }
 }

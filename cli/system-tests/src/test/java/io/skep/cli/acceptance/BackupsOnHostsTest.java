@@ -63,6 +63,7 @@ class BackupsOnHostsTest {
 
     private static final String PASSWORD = "-var=password=correct horse";
     private static final String DATA = "/var/lib/docker/volumes/db/_data";
+    private static final String TASKS = "docker ps -q --filter label=com.docker.swarm.task";
 
     @Test
     void a_volume_is_backed_up_and_restored_and_no_task_starts_without_its_data(@TempDir Path root) throws Exception {
@@ -165,19 +166,21 @@ class BackupsOnHostsTest {
                             () -> String.join("", shell(lab, "docker service ps --no-trunc " + service + " 2>&1 || :")),
                             tasks -> tasks.contains("_data"));
         }
-        assertThat(shell(lab, "docker ps -q")).isEmpty();
+        assertThat(shell(lab, TASKS)).isEmpty();
         assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
 
         shell(lab, "systemctl kill --signal KILL held; rm /usr/local/bin/restic");
 
         awaitServices(lab);
         assertThat(skep.run("status", PASSWORD).text()).contains("failed: it was interrupted");
+        Await.that("the keeper runs again")
+                .until(() -> shell(lab, "docker ps -q --filter label=io.skep.keeper"), keepers -> keepers.size() == 1);
     }
 
     private static void awaitServices(Lab lab) throws Exception {
         Await.that("both services run")
                 .within(Duration.ofMinutes(3))
-                .until(() -> shell(lab, "docker ps --format {{.Names}}"), tasks -> tasks.size() == 2);
+                .until(() -> shell(lab, TASKS), tasks -> tasks.size() == 2);
     }
 
     private static List<String> shell(Lab lab, String script) throws InterruptedException {
