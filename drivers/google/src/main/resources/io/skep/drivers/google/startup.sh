@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154
 # What follows the settings that skep writes in front of it: user, host_key, host_key_line, user_data.
 # It runs at each start as long as it is in the instance's metadata, and does what is not done yet.
 set -eu
