@@ -85,7 +85,13 @@ public record HostSpec(String driver, String name, Entries settings) {
                 .filter(desired ->
                         OpaqueValues.origins(desired.entries().values()).isEmpty())
                 .orElse(stored.access());
-        return stored.settings().overlaidWith(access);
+        // Release 0.2.0 stored a sensitive address as a digest, and in clear only among the outputs.
+        TreeMap<String, Value> settings =
+                new TreeMap<>(stored.settings().overlaidWith(access).entries());
+        settings.replaceAll((name, value) -> value instanceof Value.Masked && HostType.isStoredInClear(name)
+                ? target.outputs().entries().getOrDefault(name, value)
+                : value);
+        return new Entries(settings);
     }
 
     /** Returns whether the host's first SSH host key came in user data that its containers may be able to read. */

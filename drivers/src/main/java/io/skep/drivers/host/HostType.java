@@ -121,7 +121,9 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         }
         Entries configured = driverBlock.getValue() instanceof Entries entries ? entries : Entries.NONE;
 
-        rejectSensitiveOutputs(block, "driver." + driverBlock.getKey() + ".", configured);
+        if (driverBlock.getKey().equals(VmReference.DRIVER)) {
+            rejectSensitiveOutputs(block, "driver." + driverBlock.getKey() + ".", configured);
+        }
         for (String problem : Drivers.named(driverBlock.getKey()).problems(configured)) {
             block.diagnostics().error("Invalid driver settings", block.address() + ": " + problem, block.range());
         }
@@ -153,10 +155,22 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         }
     }
 
-    /** A host's endpoint becomes its outputs, which the state stores in clear except for the passwords. */
+    /**
+     * Returns whether an attribute of a host block is part of its endpoint, which the state stores in clear except for the
+     * passwords. The provider driver refuses such a value instead, because a provider's secret may have spread to it.
+     */
+    public static boolean storesInClear(String path) {
+        return path.matches("driver\\.(?!" + VmReference.DRIVER + "\\.)[^.]+\\.(jump\\.)?\\w+")
+                && isStoredInClear(path.substring(path.lastIndexOf('.') + 1));
+    }
+
+    static boolean isStoredInClear(String setting) {
+        return Endpoint.OUTPUTS.contains(setting) && !PASSWORDS.contains(setting);
+    }
+
     private static void rejectSensitiveOutputs(EvaluatedBlock block, String prefix, Entries settings) {
         settings.entries().forEach((name, value) -> {
-            if (Endpoint.OUTPUTS.contains(name) && !PASSWORDS.contains(name)) {
+            if (isStoredInClear(name)) {
                 SensitiveAttributes.reject(block, prefix + name, value);
             } else if (name.equals("jump")) {
                 Conversions.toList(value).orElse(List.of(value)).stream()

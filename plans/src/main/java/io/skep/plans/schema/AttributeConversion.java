@@ -187,11 +187,6 @@ public final class AttributeConversion {
                         .flatMap(text -> parseSize(text.text()))
                         .<Value>map(Value.Numeric::new)
                         .or(() -> reportMismatch(path, "a size such as \"512m\", \"2g\" or a number of bytes", value));
-            case Type.Reference _
-            when !mayQuoteValues -> {
-                diagnostics.add(sensitiveNotAllowed(path, range));
-                yield Optional.empty();
-            }
             case Type.Reference(String kind) -> convertReference(value, kind, path);
             case Type.ListOf(Type element, boolean ordered) -> convertList(value, element, ordered, path);
             case Type.MapOf(Type element, boolean _) -> convertMap(value, element, path);
@@ -233,7 +228,8 @@ public final class AttributeConversion {
             if (!localAddress.startsWith(kind + ".")) {
                 diagnostics.add(Diagnostic.error(
                         "Wrong kind of reference",
-                        "\"" + path + "\" must be " + expected + ", but it is " + resource + ".",
+                        "\"" + path + "\" must be " + expected + (mayQuoteValues ? ", but it is " + resource : "")
+                                + ".",
                         range));
                 return Optional.empty();
             }

@@ -2,7 +2,6 @@ package io.skep.swarm.build;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
-import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
@@ -42,8 +41,12 @@ public final class ImageBlock implements BlockType {
     }
 
     @Override
+    public boolean storesInClear(String path) {
+        return path.equals(ImageSchema.PLATFORM);
+    }
+
+    @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        SensitiveAttributes.reject(block, ImageSchema.PLATFORM, block.body().get(ImageSchema.PLATFORM));
         Entries body = block.body();
         for (String key :
                 List.of(ImageSchema.CONTEXT, ImageSchema.DOCKERFILE, ImageSchema.PRELOAD, ImageSchema.PLATFORM)) {

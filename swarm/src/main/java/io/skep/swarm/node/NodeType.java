@@ -6,7 +6,6 @@ import static io.skep.plans.schema.Attribute.optional;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
-import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -114,7 +113,6 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
         @Override
         public Resource resource(EvaluatedBlock host, Entries body) {
             requireEngine(host, "Swarm node has no engine", "the swarm");
-            SensitiveAttributes.reject(host, "swarm.role", body.get("role"));
             return NodeType.resource(host.address(), body, range(host).toString());
         }
     };

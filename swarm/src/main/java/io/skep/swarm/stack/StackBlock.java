@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -42,6 +43,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -119,11 +121,47 @@ public final class StackBlock implements BlockType, BlockType.Generating {
 
     @Override
     public boolean consumesSensitive(String attribute) {
-        return List.of("environment", "wait", "build_preload").contains(attribute);
+        return List.of("environment", "wait", "build_preload", "profiles", "strict", "build")
+                .contains(attribute);
     }
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        Value environment = block.body().get("environment");
+        if (!(environment instanceof Value.Secret(Entries plain, var _))
+                || loadsWith(block, environment)
+                || !loadsWith(block, plain)) {
+            return loadChecked(block);
+        }
+        // A map that is sensitive as a whole may well have a port or a name beside its passwords.
+        TreeMap<String, Value> variables = new TreeMap<>(plain.entries());
+        variables.replaceAll((name, value) -> {
+            Value secret = OpaqueValues.entry(environment, name);
+            return loadsWith(block, plain.with(name, secret)) ? secret : value;
+        });
+        variables.forEach((name, value) -> {
+            if (!OpaqueValues.containsSecret(value)) {
+                SensitiveAttributes.warn(block, "environment." + name);
+            }
+        });
+        // The loader splits a command into words, and capitalizes capabilities.
+        List<String> inClear = OpaqueValues.texts(new Entries(variables))
+                .flatMap(text ->
+                        Stream.concat(Stream.of(text, text.toUpperCase(Locale.ROOT)), Stream.of(text.split("\\s+"))))
+                .toList();
+        return loadChecked(block.withBody(block.body().with("environment", new Entries(variables)))).stream()
+                .map(resource -> ClearSecrets.mark(resource, inClear))
+                .toList();
+    }
+
+    private static boolean loadsWith(EvaluatedBlock block, Value environment) {
+        Diagnostics diagnostics = new Diagnostics();
+        loadChecked(
+                block.withBody(block.body().with("environment", environment)).withDiagnostics(diagnostics));
+        return !diagnostics.hasErrors();
+    }
+
+    private static List<Resource> loadChecked(EvaluatedBlock block) {
         SensitiveMarks marks = new SensitiveMarks(true);
         Diagnostics diagnostics = new Diagnostics();
         List<Resource> resources = load(block.withDiagnostics(diagnostics), marks);

@@ -3,6 +3,7 @@ package io.skep.swarm.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -80,10 +81,29 @@ class SensitiveVariablesTest {
                 "user: '${UNSET:?$P}'"
             })
     void a_value_that_would_be_shown_or_interpreted_is_refused(String keys) {
-        StackFixture stack = stack(keys);
+        StackFixture stack = StackFixture.service(keys)
+                .put(
+                        "environment",
+                        Entries.NONE.with("P", new Secret(Values.text(PASSWORD), new Source("var.p", Entries.NONE))));
 
         assertThat(stack.resources()).isEmpty();
         assertThat(stack.diagnostics().hasErrors()).isTrue();
         assertThat(stack.messages().toString()).doesNotContain("ter$2", "\uFDD0");
+    }
+
+    /** Release 0.2.0 applied these. */
+    @ParameterizedTest
+    @ValueSource(strings = {"command: login ${P}", "environment: ['${P}=1']", "labels: [$P]", "cap_add: [$P]"})
+    void such_a_value_from_a_sensitive_map_is_stored_with_a_warning_and_listed_for_redaction(String keys) {
+        StackFixture stack = stack(keys);
+        Entries spec = stack.resource("service.shop_web").spec();
+        Redactor redactor = new Redactor();
+        redactor.registerInClear(spec);
+
+        assertThat(stack.messages().toString())
+                .contains("\"environment.P\" is sensitive")
+                .doesNotContain("ter$2");
+        assertThat(spec.toString()).containsIgnoringCase("ter$2");
+        assertThat(redactor.redactOwn(spec.toString())).doesNotContainIgnoringCase("ter$2");
     }
 }

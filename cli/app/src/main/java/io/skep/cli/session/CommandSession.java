@@ -293,6 +293,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
                         .reusingKeys(backend().encryption()));
         stateLocalizer.usePathsFrom(plan);
+        skep.hideSecretsOf(plan);
         return plan;
     }
 

@@ -88,6 +88,11 @@ final class HostBlock implements BlockType {
     }
 
     @Override
+    public boolean storesInClear(String path) {
+        return path.equals("name") || path.equals("swarm.role") || HostType.storesInClear(path);
+    }
+
+    @Override
     public Set<String> kinds() {
         return Stream.concat(Stream.of(Kinds.HOST), NESTED.stream().flatMap(nested -> nested.kinds().stream()))
                 .collect(Collectors.toUnmodifiableSet());

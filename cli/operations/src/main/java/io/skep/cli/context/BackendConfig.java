@@ -27,6 +27,7 @@ import io.skep.provision.tls.TopologyKeyUsage;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The backend and the encryption keys of a topology's state, as configured by its {@code state} block and the
@@ -81,6 +82,9 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
                 .get()
                 .createStateStore(settings, workspace.directory(), encryption, backendEnvironment(skep));
         store.onChange(skep::markChanged);
+        store.onLoad(state -> new TopologySecrets(skep.context())
+                .learnInClear(state.resources().values().stream()
+                        .collect(Collectors.toMap(ResourceState::address, ResourceState::spec))));
         store.attributeTo(() -> RunOrigin.of(
                 skep.commandName(),
                 ProcessIdentity.current().machineName(),

@@ -4,6 +4,9 @@ import static io.skep.plans.remote.Command.quoteAll;
 
 import io.skep.drivers.registry.BundledServices;
 import io.skep.plans.core.config.ProviderCatalog;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** One run of skep, whatever its command: the working directory, the workspace and the state. */
 public abstract class SkepCommand {
@@ -128,6 +132,23 @@ public abstract class SkepCommand {
         Optional<State> state = store.load();
         store.warnings().forEach(warning -> context.err().println("Warning: " + warning));
         return state;
+    }
+
+    /** Reads a saved plan in order to display it. */
+    public Plan readPlan(Path file) {
+        Plan plan = PlanFile.read(
+                directory().resolve(file),
+                context.components().get().types(),
+                backend().encryption());
+        hideSecretsOf(plan);
+        return plan;
+    }
+
+    /** Keeps the sensitive values that a saved plan holds in clear out of this command's output. */
+    public void hideSecretsOf(Plan plan) {
+        new TopologySecrets(context)
+                .learnInClear(
+                        plan.desired().values().stream().collect(Collectors.toMap(Resource::address, Resource::spec)));
     }
 
     /** Returns the state store of the current workspace. */

@@ -1,18 +1,21 @@
 package io.skep.cli.context;
 
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.eval.SensitiveValues;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.ClientType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Tells a run's {@link Redactor} the secrets of a topology or a saved plan, as soon as it has been read. */
 record TopologySecrets(CommandContext context) {
@@ -62,7 +66,7 @@ record TopologySecrets(CommandContext context) {
             Collection<? extends Value> secrets) {
         Redactor redactor = context.redactor();
         redactor.disclose(name);
-        resources.forEach(resource -> redactor.disclose(resource.address().toString()));
+        discloseAddresses(resources.stream().collect(Collectors.toMap(Resource::address, Resource::spec)));
         // A password such as "postgres" may also be written in the topology, as the name of an image.
         secrets.stream()
                 .flatMap(secret -> OpaqueValues.texts(OpaqueValues.reveal(secret)))
@@ -77,7 +81,31 @@ record TopologySecrets(CommandContext context) {
         learnEnvironment();
     }
 
+    /** Learns the sensitive values that a state or a plan holds in clear. */
+    void learnInClear(Map<Address, Entries> specs) {
+        if (specs.values().stream().anyMatch(spec -> !ClearSecrets.in(spec).isEmpty())) {
+            context.redactor().disclose(VOCABULARY);
+            discloseAddresses(specs);
+            specs.values().forEach(context.redactor()::registerInClear);
+        }
+    }
+
+    /** A setting's key is its host's name, and a client's label is an item of a list. Both may be sensitive. */
+    private void discloseAddresses(Map<Address, Entries> specs) {
+        List<String> inClear = specs.values().stream()
+                .flatMap(spec -> ClearSecrets.in(spec).stream())
+                .toList();
+        for (Address address : specs.keySet()) {
+            if (inClear.stream().noneMatch(address.toString()::contains)) {
+                context.redactor().disclose(address.toString());
+            } else if (!address.is(ClientType.KIND)) {
+                context.redactor().disclose(address.block().toString());
+            }
+        }
+    }
+
     private void learn(Entries spec) {
+        context.redactor().registerInClear(spec);
         context.redactor().registerSecretsIn(spec);
         // The page lists labels with their keys.
         if (spec.get("labels") instanceof Secret(Entries(var labels), var _)) {

@@ -72,6 +72,8 @@ final class CanaryProject {
     private final StringBuilder printed = new StringBuilder();
     private final Set<String> canaries = new TreeSet<>();
 
+    private boolean storesInClear;
+
     CanaryProject(Path parent) throws IOException {
         directory = Files.createTempDirectory(parent, "project");
         Files.createDirectory(directory.resolve("alpha"));
@@ -141,6 +143,8 @@ final class CanaryProject {
         CommandContext context = context(new PrintWriter(Writer.nullWriter()), components);
         LoadedTopology loaded = LoadedTopology.read(SkepCommand.inDirectory(directory, context), components, List.of());
         List<Diagnostic> problems = new ArrayList<>(loaded.problems());
+        storesInClear =
+                problems.stream().anyMatch(problem -> problem.summary().equals("Sensitive value stored in clear"));
         loaded.topology().ifPresent(topology -> {
             State empty = new State(LINEAGE, 0, topology.name(), new TreeMap<>(), new TreeMap<>());
             PlanResult result = new Planner(
@@ -148,6 +152,7 @@ final class CanaryProject {
                     .plan(topology, empty, new TreeMap<>(), PlanOptions.DEFAULT);
             problems.addAll(result.diagnostics().list());
             result.plan()
+                    .filter(_ -> !storesInClear)
                     .map(plan -> plan.withWarningTexts(context.redactor()::redactOwn))
                     .ifPresent(plan -> printed.append(
                             new String(PlanFile.toBytes(plan, components.types()), StandardCharsets.UTF_8)));
@@ -157,6 +162,16 @@ final class CanaryProject {
                 .filter(problem -> problem.severity() == Severity.ERROR)
                 .map(Diagnostic::toString)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns whether the last {@link #planOffline} warned that plans and states hold a value. */
+    boolean storesInClear() {
+        return storesInClear;
+    }
+
+    /** Takes the values away, as for a colleague who can read the state but does not know them. */
+    void forgetVariables() throws IOException {
+        Files.delete(directory.resolve("skep.skepvars"));
     }
 
     /** Creates the state with the same lineage in every project, so that each slow digest is computed only once. */

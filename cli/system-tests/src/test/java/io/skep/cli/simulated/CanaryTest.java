@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Guarantee 7 for every field of every block: a sensitive value is either refused as such, or works like a plain one
- * and appears in no output, page or stored file. The fields come from the schemas.
+ * and appears in no output, page or stored file. Only the fields listed here may be stored, with a warning. The fields come from the schemas.
  */
 class CanaryTest {
     private static final List<String> QUERIES = List.of(
@@ -48,12 +48,23 @@ class CanaryTest {
             "orphans",
             "validate");
 
+    /** References, and what release 0.2.0 accepted although the state needs it in clear. Add no other field. */
+    private static final String MAY_BE_IN_CLEAR = """
+            host\\.name | host\\.engine\\.hardening | node\\.role | config_network\\.name | image\\.platform
+            | host\\.driver\\ "(?!provider)\\w+"\\.(jump\\.)?(address|port|user|key|extra_keys|certificate|agent|host_key
+                |host_fingerprint|known_hosts|legacy_algorithms)
+            | tls\\.(key_type|clients|clients_valid|rotate\\.\\w+)
+            | service\\.(networks|network\\.source|(secret|config)\\.(source|target|mode)|privileges\\.credential_spec\\.config)
+            | host\\.driver\\ "\\w+"\\.(jump\\.host|via|cloud_init) | \\w+\\.(hosts?|build_host|run_on)
+            """;
+
     private static final Pattern REFUSAL = Pattern.compile("(?:cannot|must not) be sensitive|Pass sensitive values in");
     private static final Pattern LABEL = Pattern.compile("try-[a-z0-9-]*[a-z0-9]");
     private static final Pattern PROBLEM = Pattern.compile(
             "(?m)^Error(?s:.*?)(?=^Error|^Warning|\\z)|^.*(?:: failed after|# .* (?:will|must) be ).*\n.*\n.*");
     private static final Components COMPONENTS = Components.real();
     private static final List<CanaryField> ACCEPTED = new ArrayList<>();
+    private static final List<CanaryField> IN_CLEAR = new ArrayList<>();
     private static final List<String> REFUSED = new ArrayList<>();
     private static final List<String> WITHOUT_VALID_VALUE = new ArrayList<>();
     private static final List<String> FAULTS_ALONE = new ArrayList<>();
@@ -80,7 +91,7 @@ class CanaryTest {
                     project.declare(List.of(field), _ -> Way.VARIABLE, true).planOffline(COMPONENTS);
             project.takePrintedLeaks().forEach(leak -> FAULTS_ALONE.add(field + " is in " + leak));
             if (errors.isEmpty()) {
-                ACCEPTED.add(field);
+                (project.storesInClear() ? IN_CLEAR : ACCEPTED).add(field);
                 return;
             } else if (REFUSAL.matcher(errors).find()) {
                 REFUSED.add(field.key());
@@ -114,7 +125,12 @@ class CanaryTest {
                         "volume.backup.password",
                         "volume.backup.environment",
                         "secret.value");
-        assertThat(REFUSED).contains("hook.local", "host.name", "host.driver \"generic\".address");
+        assertThat(REFUSED).contains("hook.local", "stack.name", "host.driver \"provider\".address");
+        assertThat(IN_CLEAR)
+                .map(CanaryField::key)
+                .allMatch(Pattern.compile(MAY_BE_IN_CLEAR, Pattern.COMMENTS).asMatchPredicate())
+                .contains(
+                        "host.name", "host.driver \"generic\".address", "node.role", "tls.clients", "service.networks");
         assertThat(WITHOUT_VALID_VALUE)
                 .as("fields whose errors were searched, but not their plans")
                 .hasSizeLessThan(ACCEPTED.size() / 3);
@@ -174,6 +190,36 @@ class CanaryTest {
             if (!field.block().hasLabel()) {
                 applyAlone(field);
             }
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    void values_that_the_state_holds_in_clear_appear_in_no_output() throws IOException, InterruptedException {
+        List<CanaryField> fields = IN_CLEAR.stream()
+                .filter(field -> field.value().contains(CanaryField.CANARY)
+                        && !field.key().startsWith("host.driver"))
+                .toList();
+        assertThat(fields).hasSizeGreaterThan(6);
+        for (CanaryField field : fields) {
+            CanaryProject project = new CanaryProject(directory)
+                    .declare(List.of(field), CanaryTest::someWay, true)
+                    .withState();
+            String failure = failureOf(project);
+            // No host has the canary as its platform, which the error must not say either.
+            assertThat(failure.isEmpty())
+                    .as(field + ": " + failure)
+                    .isNotEqualTo(field.key().equals("image.platform"));
+            QUERIES.stream().filter(query -> !query.equals("state pull")).forEach(project::run);
+            project.readPage();
+            project.run("plan -destroy -json -out=destroy.plan");
+            project.forgetVariables();
+            Stream.of("", "-json ", "-html ", "-markdown ")
+                    .flatMap(format -> Stream.of("show " + format + "next.plan", "show " + format + "destroy.plan"))
+                    .forEach(project::run);
+            Stream.of("show", "show -json", "state list", "history 1", "graph -plan=next.plan", "status")
+                    .forEach(project::run);
+            project.takePrintedLeaks().forEach(leak -> faults.add(field + " is in " + leak));
         }
         assertThat(faults).isEmpty();
     }

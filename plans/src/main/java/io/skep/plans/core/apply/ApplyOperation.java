@@ -1,9 +1,11 @@
 package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.RefreshCache;
+import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.refresh.RefreshView;
@@ -23,11 +25,15 @@ import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -125,9 +131,27 @@ public final class ApplyOperation {
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
         RefreshSnapshot refresh = new Refresher(context).refresh(state, plan.desired(), plan.topology());
-        staleCheck.checkObservations(state, refresh.observed());
+        staleCheck.checkObservations(state, maskedAsPlanned(refresh.observed(), stored, plan));
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
         return refresh;
+    }
+
+    /** A state update may put a plain value in place of a digest, which masked the observed one at plan time. */
+    private static SortedMap<Address, Observed> maskedAsPlanned(
+            SortedMap<Address, Observed> observed, State stored, Plan plan) {
+        TreeMap<Address, Observed> masked = new TreeMap<>(observed);
+        masked.replaceAll((address, found) -> found instanceof Observed.Present(Entries values, Entries outputs)
+                        && !plan.metadata().moves().containsKey(address)
+                ? new Observed.Present(
+                        SecretMasking.mask(
+                                values,
+                                Entries.NONE,
+                                stored.resource(address)
+                                        .map(ResourceState::spec)
+                                        .orElse(Entries.NONE)),
+                        outputs)
+                : found);
+        return masked;
     }
 
     /** Moves and imports change what is read, and -refresh=false has read nothing. */

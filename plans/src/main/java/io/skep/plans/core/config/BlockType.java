@@ -123,4 +123,13 @@ public interface BlockType {
     default Map<String, Value> names() {
         return Map.of();
     }
+
+    /**
+     * Returns whether the state needs an attribute in clear although it may be sensitive, as it does with outputs.
+     *
+     * @param path the names of the enclosing blocks, their labels and the attribute, joined by dots
+     */
+    default boolean storesInClear(String path) {
+        return false;
+    }
 }

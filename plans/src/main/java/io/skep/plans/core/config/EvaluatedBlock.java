@@ -33,4 +33,9 @@ public record EvaluatedBlock(
     public EvaluatedBlock withDiagnostics(Diagnostics others) {
         return new EvaluatedBlock(address, body, sourceRanges, dependencies, range, others, files);
     }
+
+    /** Returns a copy with other values. */
+    public EvaluatedBlock withBody(Entries other) {
+        return new EvaluatedBlock(address, other, sourceRanges, dependencies, range, diagnostics, files);
+    }
 }

@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
@@ -44,6 +45,7 @@ public final class Differ {
     public List<Difference> differences(Schema schema, Entries desired, Entries stored, Entries observed) {
         List<Difference> differences = new ArrayList<>();
         diffAttributes("", schema, new ComparedValues(desired, stored, observed), false, differences);
+        differences.removeIf(difference -> difference.path().equals(ClearSecrets.ATTRIBUTE));
         return differences;
     }
 

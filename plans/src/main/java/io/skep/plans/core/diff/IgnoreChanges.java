@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.ResourceType;
@@ -101,6 +102,7 @@ public final class IgnoreChanges {
         }
         TreeSet<String> keys = new TreeSet<>(desired.entries().keySet());
         keys.addAll(stored.entries().keySet());
+        keys.remove(ClearSecrets.ATTRIBUTE);
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 

@@ -3,6 +3,7 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 /** Finds values that a state holds in clear although they are sensitive, usually because they were marked later. */
 public final class ExposedSecrets {
     private static final String SUMMARY = "Sensitive values in the state";
+
+    private static final String MARKS = "Sensitive values not marked in the state";
 
     private ExposedSecrets() {}
 
@@ -64,6 +67,11 @@ public final class ExposedSecrets {
         return plan.warnings().stream().anyMatch(warning -> warning.summary().equals(SUMMARY));
     }
 
+    /** Returns whether applying a plan updates the {@link ClearSecrets} of resources that it does not change. */
+    public static boolean areMarkedBy(Plan plan) {
+        return plan.warnings().stream().anyMatch(warning -> warning.summary().equals(MARKS));
+    }
+
     /**
      * Warns about such values, and returns the entries that rewrite the resources which the plan does not change. A
      * change stores the desired spec anyway.
@@ -79,7 +87,8 @@ public final class ExposedSecrets {
             specs.put(address, desired.spec());
             if (change instanceof Change.NoOp
                     && inputs.stored(address)
-                            .filter(stored -> exposes(stored, desired.spec()))
+                            .filter(stored -> exposes(stored, desired.spec())
+                                    || !ClearSecrets.in(stored.spec()).equals(ClearSecrets.in(desired.spec())))
                             .isPresent()
                     && inputs.observed(address) instanceof Observed.Present) {
                 entries.add(new JournalEntry.Settled(ResourceState.settled(
@@ -91,6 +100,12 @@ public final class ExposedSecrets {
             diagnostics.add(Diagnostic.warning(
                             SUMMARY, "The state holds sensitive values in clear: " + String.join(", ", exposed) + ".")
                     .withHint("Applying this plan replaces them with digests, which restarts nothing."));
+        } else if (!entries.isEmpty()) {
+            diagnostics.add(Diagnostic.warning(
+                            MARKS,
+                            "The state does not yet say which of the values that it holds in clear are sensitive.")
+                    .withHint(
+                            "Applying this plan records that for commands such as `skep show`, and restarts nothing."));
         }
         return entries;
     }

@@ -27,6 +27,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +40,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads every resource that the topology or the state lists from the real infrastructure, concurrently and in
@@ -285,21 +288,37 @@ public final class Refresher {
             return new RefreshTarget(
                     address.withoutDeposedSuffix(),
                     spec,
-                    stored.map(found -> spec.filter(OpaqueValues::containsSecret)
-                            .map(known -> (Entries) recall(found.spec(), known))
+                    stored.map(found -> spec.filter(_ -> OpaqueValues.containsSecret(found.spec()))
+                            .map(known -> (Entries) recall(found.spec(), known, known))
                             .orElse(found.spec())),
                     stored.map(ResourceState::outputs).orElse(Entries.NONE));
         }
 
         /** Puts the desired secrets in place of their stored digests, because a type reads by the stored spec. */
-        private Value recall(Value stored, Entries spec) {
+        private Value recall(Value stored, Value samePlace, Entries spec) {
+            if (stored instanceof Entries(var entries)) {
+                TreeMap<String, Value> recalled = new TreeMap<>(entries);
+                recalled.replaceAll((key, element) ->
+                        recall(element, samePlace instanceof Entries others ? others.get(key) : Value.NOTHING, spec));
+                return new Entries(recalled);
+            } else if (stored instanceof Value.Items(var items)) {
+                List<Value> others = samePlace instanceof Value.Items(var found) ? found : List.of();
+                return new Value.Items(IntStream.range(0, items.size())
+                        .mapToObj(index -> recall(
+                                items.get(index), index < others.size() ? others.get(index) : Value.NOTHING, spec))
+                        .toList());
+            }
             if (!(stored instanceof Value.Masked masked)) {
-                return OpaqueValues.mapElements(stored, element -> recall(element, spec));
+                return stored;
             }
             SecretDigest digests = new SecretDigest(state.lineage());
-            return OpaqueValues.leaves(spec)
-                    .filter(leaf -> leaf instanceof Value.Secret secret
-                            && digests.of(secret.inner()).equals(masked.digest()))
+            // Release 0.2.0 stored digests of values that are plain by now, such as a host's address.
+            return Stream.concat(
+                            OpaqueValues.leaves(spec).filter(Value.Secret.class::isInstance),
+                            Stream.of(samePlace)
+                                    .filter(plain -> !OpaqueValues.containsSecret(plain)
+                                            && !OpaqueValues.containsUnknown(plain)))
+                    .filter(leaf -> digests.of(Values.revealed(leaf)).equals(masked.digest()))
                     .findFirst()
                     .orElse(stored);
         }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.runtime;
 
+import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 public final class Redactor {
     public static final String PLACEHOLDER = "(sensitive value)";
 
-    private static final int MIN_SECRET_LENGTH = 4;
+    private static final int MIN_SECRET_LENGTH = ClearSecrets.MIN_LENGTH;
     private static final int MIN_LINE_LENGTH = 8;
 
     /** A shorter line of a secret file, such as {@code enabled: true}, may well occur in skep's own output. */
@@ -43,19 +44,15 @@ public final class Redactor {
     private final SecretSpellings everywhere = new SecretSpellings();
     private final SecretSpellings inForeignText = new SecretSpellings();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
-    private final Set<String> disclosed;
+    private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
+    private final Set<String> inClear = ConcurrentHashMap.newKeySet();
 
-    public Redactor() {
-        this(ConcurrentHashMap.newKeySet());
-    }
-
-    private Redactor(Set<String> disclosed) {
-        this.disclosed = disclosed;
-    }
-
-    /** Returns a redactor that knows no secret yet, but the same disclosed texts. */
+    /** Returns a redactor for what the state stores. It knows no secret yet, and leaves the disclosed texts and those in clear. */
     public Redactor withoutSecrets() {
-        return new Redactor(disclosed);
+        Redactor other = new Redactor();
+        other.disclosed.addAll(disclosed);
+        other.disclosed.addAll(inClear);
+        return other;
     }
 
     /**
@@ -64,6 +61,12 @@ public final class Redactor {
      */
     public void disclose(String text) {
         disclosed.add(text);
+    }
+
+    /** Registers the {@link ClearSecrets} of a spec. */
+    public void registerInClear(Entries spec) {
+        inClear.addAll(ClearSecrets.in(spec));
+        ClearSecrets.in(spec).forEach(this::register);
     }
 
     /** Registers every string and number in a value. */

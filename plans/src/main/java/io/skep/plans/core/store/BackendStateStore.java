@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -45,6 +46,7 @@ public class BackendStateStore implements StateStore {
     private Optional<HeldLock> heldLock = Optional.empty();
     private List<String> warnings = List.of();
     private Runnable changeListener = () -> {};
+    private Consumer<State> loadListener = _ -> {};
     private Optional<SharedKeys> keys = Optional.empty();
 
     /**
@@ -70,7 +72,13 @@ public class BackendStateStore implements StateStore {
         state.ifPresent(found -> keys.ifPresent(
                 sharedKeys -> allWarnings.addAll(sharedKeys.syncAfterLoad(found, heldLock.map(lock -> lock)))));
         warnings = List.copyOf(allWarnings);
+        state.ifPresent(loadListener);
         return state;
+    }
+
+    /** Sets the listener that gets each state that is loaded. */
+    public final void onLoad(Consumer<State> listener) {
+        loadListener = listener;
     }
 
     /**

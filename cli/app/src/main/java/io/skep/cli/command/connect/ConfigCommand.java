@@ -39,6 +39,7 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() {
         TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         skep.context()
+                .withoutRedaction()
                 .out()
                 .println(io.skep.plans.remote.Command.quoteAll(List.of(
                         "--tlsverify",

@@ -53,7 +53,7 @@ public final class EnvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = skep.context().out();
+        PrintWriter out = skep.context().withoutRedaction().out();
         ShellSyntax syntax = shellSyntax();
         if (unset) {
             for (String name :

@@ -11,7 +11,6 @@ import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.graph.DependencyGraph;
-import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -57,10 +56,7 @@ public final class GraphCommand implements Callable<Integer> {
     public Integer call() {
         Optional<DependencyGraph> graph = plan == null
                 ? loadTopology().map(topology -> DependencyGraph.of(topology.resources()))
-                : Optional.of(DependencyGraph.of(PlanFile.read(
-                        skep.directory().resolve(plan),
-                        skep.context().components().get().types(),
-                        skep.backend().encryption())));
+                : Optional.of(DependencyGraph.of(skep.readPlan(plan)));
         graph.ifPresent(found -> skep.context().out().print(render(found)));
         skep.context().out().flush();
         return (graph.isPresent() ? ExitCode.SUCCESS : ExitCode.FAILED).number();

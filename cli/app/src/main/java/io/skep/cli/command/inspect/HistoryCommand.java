@@ -8,6 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.HistoryJson;
 import io.skep.cli.view.HistoryView;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.RunHistory;
 import io.skep.plans.failure.UserError;
 import java.util.List;
@@ -52,9 +53,15 @@ public final class HistoryCommand implements Callable<Integer> {
             throw new UserError("Invalid value -limit=" + limit + ": expected a number of runs, or 0 for all.");
         }
         SkepCommand skep = RootCommand.of(spec);
-        RunHistory history = BackendConfig.current(skep, variables.inputs(skep.directory()))
-                .store()
-                .history();
+        BackendStateStore store =
+                BackendConfig.current(skep, variables.inputs(skep.directory())).store();
+        try {
+            // The state says which parts of addresses are sensitive.
+            store.load();
+        } catch (UserError e) {
+            skep.context().err().println("Warning: " + e.getMessage());
+        }
+        RunHistory history = store.history();
         RunHistory.Listing listing =
                 serial == null ? history.newest(limit == 0 ? Integer.MAX_VALUE : limit) : history.find(serial);
         if (listing.runs().isEmpty() && !listing.warnings().isEmpty()) {

@@ -20,7 +20,6 @@ import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
 import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.Value;
@@ -105,10 +104,7 @@ public final class ShowCommand implements Callable<Integer> {
 
     private String renderPlan(Path planFile, Optional<State> state) {
         Components components = skep.context().components().get();
-        Plan plan = PlanFile.read(
-                skep.directory().resolve(planFile),
-                components.types(),
-                skep.backend().encryption());
+        Plan plan = skep.readPlan(planFile);
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
         Optional<State> prior = sameLineage
                 .filter(current -> current.serial() == plan.serial())

@@ -135,11 +135,13 @@ public final class PlanView {
             out.append(style.bold(REFRESH_ONLY)).append(" Applying it saves the refreshed values to the state.\n");
         } else {
             writeLegend();
-            boolean onlyCleansState = plan.steps().isEmpty() && visible.isEmpty() && ExposedSecrets.areRemovedBy(plan);
+            boolean onlyState = plan.steps().isEmpty() && visible.isEmpty();
             out.append(
-                    onlyCleansState
+                    onlyState && ExposedSecrets.areRemovedBy(plan)
                             ? "skep will remove sensitive values from the state, and change no resource.\n\n"
-                            : "skep will perform the following actions:\n\n");
+                            : onlyState && ExposedSecrets.areMarkedBy(plan)
+                                    ? "skep will mark sensitive values in the state, and change no resource.\n\n"
+                                    : "skep will perform the following actions:\n\n");
             writeActions();
             if (hasGroups) {
                 out.append(style.faint("Identical changes are shown once. To see each of them, add -full."))
