@@ -158,7 +158,9 @@ class RandomBackupsTest {
                     chmod +x /usr/local/bin/restic""", "rm /usr/local/bin/restic");
             case FAILED_DUMP -> failToBackUp(TASK + "'touch /data/broken'", TASK + "'rm /data/broken'");
             case ERASED_FILES ->
-                failToBackUp(TASK + "'mkdir /away; mv /data/* /away'", TASK + "'mv /away/* /data; rmdir /away'");
+                failToBackUp(
+                        TASK + "'mkdir /away; mv /data/rows /data/version /away'",
+                        TASK + "'mv /away/* /data; rmdir /away'");
             case FILES_IN_THE_IMAGES_VOLUME ->
                 failToBackUp(
                         TASK + "'mv /data/rows /data/live; touch /data/live/rows'",
