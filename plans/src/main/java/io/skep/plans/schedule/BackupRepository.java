@@ -34,6 +34,7 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
 
     private static final String SCRIPT = Scripts.load(BackupRepository.class, "repository.sh");
     private static final String MARKER = "skep-repository";
+    private static final String UNREADABLE = "=unreadable ";
     private static final String SERIES = "series:";
     private static final String TOO_OLD = "unsupported repository version";
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -50,7 +51,13 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
 
     /** Returns the volume's snapshots, oldest first, or empty if the repository certainly does not exist. */
     public Optional<List<Snapshot>> snapshots(ReadContext context) throws RemoteException, InterruptedException {
-        return snapshots(context.connectReadOnly(host).query(listCommand()));
+        CommandResult result = context.connectReadOnly(host).query(listCommand());
+        Optional<List<Snapshot>> snapshots = snapshots(result);
+        if (result.isSuccess() && !unreadable(result).isEmpty()) {
+            context.progress("warning: the repository of volume " + spec.volume()
+                    + " has a snapshot that cannot be read, and that may be the newest: " + unreadable(result));
+        }
+        return snapshots;
     }
 
     public Command listCommand() {
@@ -105,11 +112,24 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
         } catch (JacksonException | DateTimeParseException _) {
             throw failure("restic printed no list of snapshots");
         }
+        if (!unreadable(result).isEmpty() && byOriginal.values().stream().noneMatch(Snapshot::isGood)) {
+            throw failure("a snapshot cannot be read: " + unreadable(result));
+        }
         return Optional.of(byOriginal.values().stream()
                 .sorted(Comparator.comparing(Snapshot::time))
                 .map(each -> new Snapshot(
                         each.id(), each.time().truncatedTo(ChronoUnit.SECONDS), each.quality(), each.series()))
                 .toList());
+    }
+
+    /** Standard error may also have what sudo or the login shell printed. */
+    private static String unreadable(CommandResult result) {
+        return result.stderr()
+                .lines()
+                .filter(line -> line.startsWith(UNREADABLE))
+                .map(line -> line.substring(UNREADABLE.length()))
+                .findFirst()
+                .orElse("");
     }
 
     private Snapshot snapshot(JsonNode entry) {

@@ -1,6 +1,7 @@
 package io.skep.plans.schedule;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -40,6 +41,12 @@ public record BackupSpec(
 
     /** A restore into a scratch volume, and the command that checks it. */
     public record Drill(List<String> command, String schedule, Duration timeout) {}
+
+    /** The observed field of a volume whose keeper does not run. */
+    public static final String KEEPER = "keeper";
+
+    /** Defines the shell function with which plans and backups find data that lies beside a declared volume. */
+    public static final String ANONYMOUS_VOLUMES = Scripts.load(BackupSpec.class, "anonymous.sh");
 
     private static final Type TEXT = new Type.Text();
     private static final List<String> PERIODS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");

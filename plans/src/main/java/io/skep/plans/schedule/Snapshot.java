@@ -58,12 +58,23 @@ public record Snapshot(String id, Instant time, Quality quality, String series) 
                         .findFirst();
     }
 
-    /** Returns a sentence, after a space, that names the newest snapshot if it is not good. */
+    /** Returns sentences, each after a space, that name the newest snapshot if it is not good, and the last one that failed a drill. */
     public static String describePassedOver(List<Snapshot> snapshots) {
-        return snapshots.isEmpty() || snapshots.getLast().isGood()
+        if (snapshots.isEmpty()) {
+            return "";
+        }
+        Snapshot newest = snapshots.getLast();
+        String passedOver = newest.isGood()
                 ? ""
-                : " The newest snapshot, " + snapshots.getLast().id + " of " + snapshots.getLast().time + ", "
-                        + snapshots.getLast().quality.flaw + ".";
+                : " The newest snapshot, " + newest.id + " of " + newest.time + ", " + newest.quality.flaw + ".";
+        return passedOver
+                + snapshots.reversed().stream()
+                        .filter(each -> each.quality == Quality.FAILED_DRILL && each.series.equals(newest.series))
+                        .findFirst()
+                        .filter(failed -> !failed.equals(newest))
+                        .map(failed -> " Snapshot " + failed.id + " of " + failed.time
+                                + " failed its drill, and later ones may have the same fault.")
+                        .orElse("");
     }
 
     /** Returns a phrase such as {@code snapshot 1a2b3c4d of 2026-01-02T03:00:00Z, which is 5 hours old}. */

@@ -39,13 +39,15 @@ final class BackupScript {
                 timerOf(spec.volume()),
                 spec.schedule(),
                 """
-                stop=%s keep=%s dumps=%s
+                stop=%s keep=%s dumps=%s drills=%s
                 dump() { patience=86400; docker exec "$task" %s; }
                 """.formatted(
                                         spec.stop(),
                                         Command.singleQuote(keep),
                                         !spec.command().isEmpty(),
+                                        spec.drill().isPresent(),
                                         Command.quoteAll(spec.command()))
+                        + BackupSpec.ANONYMOUS_VOLUMES
                         + Scripts.load(BackupScript.class, "backup.sh"),
                 "back_up");
         return Stream.concat(Stream.of(backup), spec.drill().map(drill -> drill(spec, drill)).stream())

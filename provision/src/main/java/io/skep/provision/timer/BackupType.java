@@ -72,10 +72,19 @@ public final class BackupType extends TimerType implements Diffing {
         return BackupScript.of(BackupSpec.of(spec));
     }
 
+    /**
+     * The script of 0.3.0 would stop the volume's keeper, so it goes in the plan that starts the keeper. In any other plan it is only
+     * a warning of {@link OutdatedBackupScripts}.
+     */
     @Override
-    boolean isOfEarlierRelease(ReadContext context, Entries spec, Address host)
+    Optional<Value> statusOfEarlierRelease(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
-        return BackupRecord.read(context, host, BackupSpec.of(spec).volume()).outdated();
+        boolean unkept = context.observed(target.address().as(Kinds.VOLUME)) instanceof Observed.Present volume
+                && volume.values().get(BackupSpec.KEEPER) instanceof Value.Text;
+        return BackupRecord.read(context, host, BackupSpec.of(target.spec()).volume())
+                        .outdated()
+                ? Optional.of(unkept || target.stored().isEmpty() ? Values.text("outdated") : ACTIVE)
+                : Optional.empty();
     }
 
     /** The last good backup of a volume is none of its successor's. */

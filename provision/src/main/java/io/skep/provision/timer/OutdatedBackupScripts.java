@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns of the backup scripts that skep 0.3.0 installed. They are no drift, because a new release changes no host unasked. */
+/** Warns of the backup scripts that skep 0.3.0 installed, unless the plan replaces them. */
 public final class OutdatedBackupScripts implements PlanCheck {
 
     /** What is wrong with such a script. */

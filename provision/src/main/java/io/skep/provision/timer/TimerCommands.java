@@ -67,6 +67,14 @@ record TimerCommands(String group) {
             fi
             for name in $(installed); do
               case " $* " in *" $name "*) continue ;; esac
+              # A backup may have moved the data aside. Under its lock, the script only puts that back.
+              case $name in volume-*)
+                if $systemd && [ -e "$units/skep-$name.service" ]; then systemctl stop "skep-$name.service"; fi
+                mkdir -p "/run/skep-timers/$name"
+                exec 9> "/run/skep-timers/$name/lock"
+                timeout 30 flock 9 || { echo "$name is running. Wait until it has ended" >&2; exit 1; }
+                [ ! -e "$etc/$name" ] || sh "$etc/$name" 9>&- > /dev/null || :
+              esac
               if $systemd; then
                 for unit in "skep-$name.timer" "skep-$name.service"; do
                   if [ -e "$units/$unit" ]; then systemctl stop "$unit"; fi

@@ -52,10 +52,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     abstract List<TimerScript> scripts(Entries spec);
 
-    /** Returns whether a host has the scripts that an earlier release rendered, which stay until the resource changes. */
-    boolean isOfEarlierRelease(ReadContext context, Entries spec, Address host)
+    /** Returns the status of scripts that an earlier release rendered, or empty if the host has others. */
+    Optional<Value> statusOfEarlierRelease(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
-        return false;
+        return Optional.empty();
     }
 
     private TimerCommands commands(Entries spec) {
@@ -83,12 +83,11 @@ public abstract class TimerType extends OnHostType implements Pinning {
         Optional<Entries> applied = Stream.concat(target.stored().stream(), target.desired().stream())
                 .filter(spec -> TimerCommands.digestsOf(scripts(spec)).equals(installed.digests()))
                 .findFirst();
-        if (applied.isEmpty() && isOfEarlierRelease(context, target.spec(), host)) {
-            applied = target.stored();
-        }
-        Value status = applied.isEmpty()
-                ? Values.text("scripts differ")
-                : installed.active() && installed.obstacle().isEmpty() ? ACTIVE : Values.text("inactive");
+        Optional<Value> known =
+                applied.isPresent() ? Optional.of(ACTIVE) : statusOfEarlierRelease(context, target, host);
+        Value status = known.map(
+                        value -> installed.active() && installed.obstacle().isEmpty() ? value : Values.text("inactive"))
+                .orElse(Values.text("scripts differ"));
         return new Observed.Present(applied.orElse(target.spec()).with(STATUS, status), Entries.NONE);
     }
 

@@ -1,12 +1,12 @@
 # shellcheck shell=sh disable=SC2154,SC2086,SC2034
-# Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep and $service are the
+# Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep, $drills and $service are the
 # settings of the backup block, and dump runs its command, if $dumps.
 #
 # To stop a service without a manager, this moves the data aside. Running containers keep their mount, the engine cannot start new
 # ones, and the swarm keeps trying until the data is back.
 
 # A link that each backup updates, so that the data can be put back without the engine.
-volume=$state/volume aside=false others=''
+volume=$state/volume aside=false others='' skipped=false
 
 lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && flock "$@" 8; }
 
@@ -37,31 +37,12 @@ run_dump() {
         if [ -n "$task" ] || [ -z "$(tasks --all --quiet)" ]; then break; fi
         sleep 5
     done
-    [ -n "$task" ] || { echo 'no task is running, so the volume is backed up without the command'; return; }
+    [ -n "$task" ] || { echo 'no task is running, so the volume is backed up without the command'; $stop || skipped=true; return; }
     echo "running the command in $task"
+    record dumping "$now"
     run_command "the command in $task" dump
     [ "$status" = 0 ] || exit 1
-}
-
-# Prints the path of each VOLUME of a task's image that no mount covers, if the task has written files there.
-undeclared() {
-    ids=$(containers --quiet --filter label=com.docker.swarm.task) || return
-    for id in $ids; do
-        # A task can end at any time.
-        mounts=$(docker inspect --format '{{range .HostConfig.Mounts}}{{println "own -" .Target}}{{end}}
-{{range .Mounts}}{{if eq .Type "volume"}}{{println "volume" .Name .Destination}}{{end}}{{end}}' "$id") || continue
-        printf '%s\n' "$mounts" | sed 's://*:/:g; s:/$::' | {
-            own=:
-            while read -r kind source path; do
-                case $kind$own in
-                own*) own=$own$path: ;;
-                volume*":$path:"*) ;;
-                volume*) [ -z "$(find "$root/volumes/$source/_data" ! -type d -newer "$root/volumes/$source" 2> /dev/null | head -n 1)" ] ||
-                    printf '%s\n' "$path" ;;
-                esac
-            done
-        }
-    done
+    erase dumping
 }
 
 # Prints each container that mounts the volume, and its task. The keeper has to stay, or a prune could remove the volume.
@@ -91,7 +72,7 @@ stop_tasks() {
 # Each snapshot starts as an incomplete one, so that no failure and no kill can leave a bad one that looks good.
 save() {
     failure='the engine does not respond'
-    outside=$(undeclared)
+    outside=$(anonymous_volumes "$root/volumes" "$name")
     # A stopped task would lose those files.
     if $stop && [ -z "$outside" ]; then stop_tasks; fi
     failure='the volume cannot be read'
@@ -101,10 +82,13 @@ save() {
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
     resume
-    [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(echo "$outside" | head -n 1), an anonymous volume. Give the service a mount with that target"
-    if $dumps && [ -z "$task" ] && ! $stop; then
-        find_task
-        [ -z "$task" ] || fail "the snapshot is incomplete, because $task started while it was taken without the command"
+    [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(printf '%s\n' "$outside" | head -n 1 | cut -d ' ' -f 3-), an anonymous volume. Give the service a mount with that target"
+    $skipped || return 0
+    failure='the engine does not respond'
+    running=$(users)
+    [ -z "$running" ] || fail "the snapshot is incomplete, because ${running%% *} uses the volume, but no task${service:+ of $service} ran the command"
+    if [ -L "$state/dumping" ] || [ -L "$run/dumping" ]; then
+        fail 'the snapshot is incomplete, because the command failed the last time, and no task is running to repeat it'
     fi
 }
 
@@ -115,6 +99,7 @@ back_up() { # [now]
     lock -n || { echo "waiting for a copy or a restore of $name to end"; flock 8; }
     put_back
     case $(readlink "$volume/skep-copy") in [1-9]*) ;; *) fail 'this host has no complete copy of the volume' ;; esac
+    [ ! -L "$volume/_data" ] || fail "$root/volumes/$name/_data is a symbolic link, and restic would save only the link. Put the files there, or move the engine's data_root"
     read_series
     try unlock
     cd -P "$volume" || exit
@@ -132,8 +117,10 @@ back_up() { # [now]
         record good "$began"
         erase empty
     fi
-    if [ -n "$keep" ] && [ -L "$state-drill/failure" ]; then
-        echo 'no snapshot is removed until a drill succeeds'
+    if [ -n "$keep" ] && $skipped; then
+        echo 'no snapshot is removed until the command has run'
+    elif [ -n "$keep" ] && $drills && { [ ! -L "$state-drill/good" ] || [ -L "$state-drill/failure" ] || [ -L "$run-drill/failure" ]; }; then
+        echo 'no snapshot is removed until a drill passes on this host'
     elif [ -n "$keep" ]; then
         # Each set of tags is a group of its own.
         try forget --prune --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \

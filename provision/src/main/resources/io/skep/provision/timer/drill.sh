@@ -47,6 +47,12 @@ restore() {
     rmdir "$root/volumes/$scratch/_data"
     try restore --verify $( (in_repository restore --help) | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') \
         --target "$root/volumes/$scratch" "$newest"
+    # A link would lead the check to files that are in use.
+    if [ -L "$root/volumes/$scratch/_data" ] || [ ! -d "$root/volumes/$scratch/_data" ]; then
+        rm -f "$root/volumes/$scratch/_data"
+        [ "$newest" != "$good" ] || reclassify "$name" "$name:failed-drill"
+        fail 'the newest snapshot does not hold the files of a volume'
+    fi
 }
 
 # Changes whether the snapshot is good, and with that the time of the last good backup.

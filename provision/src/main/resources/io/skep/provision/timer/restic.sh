@@ -80,6 +80,8 @@ try() {
 # Sets $newest to the ID of the newest snapshot of this series that has one of these tags, if any.
 find_newest() {
     try snapshots --no-lock --compact --host "$topology" $(for tag; do echo "--tag=$tag$series"; done) > /dev/null
+    # restic exits with 0 if it cannot read a snapshot, which may be the newest.
+    ! unread=$(grep -E 'could not load snapshot|^Ignoring' "$run/log") || fail "restic: $(echo "$unread" | head -n 1 | cut -c 1-300)"
     newest=$(sed -n 's/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log" | tail -n 1)
 }
 

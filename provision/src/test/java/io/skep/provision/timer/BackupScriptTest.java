@@ -48,9 +48,10 @@ class BackupScriptTest {
                 cd "$(dirname "$0")"
                 case "$*" in
                   info*) echo "$PWD/root" ;;
+                  ps*=absent*) ;;
                   ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n'; echo 'skep-keeper-1 ' ;;
                   ps*) [ ! -e running ] || echo task1 ;;
-                  inspect*) cat mounts ;;
+                  inspect*) echo db; cat mounts; echo started ;;
                   exec*) shift 2; cd root/volumes/db/_data; "$@" ;;
                   stop*) rm running; echo stop $(ls root/volumes/db) >> calls ;;
                   start*) echo "$@" $(ls root/volumes/db) >> calls ;;
@@ -119,14 +120,23 @@ class BackupScriptTest {
         install(STOP);
         stubRestic(":");
         run("""
-                mkdir -p root/volumes/anonymous/_data; touch -d 2020-01-01 root/volumes/anonymous
-                touch root/volumes/anonymous/_data/rows
-                printf '%s\\n' 'own - /db/' 'volume db /db' 'volume anonymous /db/my data' > mounts""");
+                mkdir -p root/volumes/anonymous/_data; touch -d 2020-01-01 started
+                touch -d 2019-01-01 root/volumes/anonymous/_data/rows
+                printf '%s\\n' "$PWD/started" 'target /db/' 'volume db /db' 'volume anonymous /db/my data' > mounts""");
         assertThat(failure()).contains("the snapshot is incomplete", "VOLUME /db/my data,");
         assertThat(run("cat calls")).isEmpty();
 
-        run("sed -i '1i own - /db/my data/' mounts; " + TIMER + " now");
+        run("sed -i '1a target /db/my data/' mounts; " + TIMER + " now");
         assertThat(run("cat calls")).startsWith("stop");
+    }
+
+    @Test
+    void a_link_in_place_of_the_data_is_not_backed_up() throws Exception {
+        install(Entries.NONE);
+        stubRestic(":");
+        run("mv " + VOLUME + "/_data elsewhere; ln -s $PWD/elsewhere " + VOLUME + "/_data");
+
+        assertThat(failure()).contains("_data is a symbolic link");
     }
 
     @Test
@@ -139,16 +149,44 @@ class BackupScriptTest {
     }
 
     @Test
-    void nothing_is_forgotten_after_a_failed_drill() throws Exception {
-        install(Entries.NONE.with("keep", Entries.NONE.with("last", Values.number(1))));
+    void with_a_drill_nothing_is_forgotten_unless_the_last_one_passed() throws Exception {
+        install(Entries.NONE
+                .with("keep", Entries.NONE.with("last", Values.number(1)))
+                .with("drill", Entries.NONE.with("command", Values.texts(List.of("true")))));
         stubRestic(":");
         String drill = "var/lib/skep/timers/volume-db.backup-drill";
 
-        run("mkdir " + drill + "; ln -s failed " + drill + "/failure; " + TIMER + " now");
+        run(TIMER + " now; mkdir " + drill + "; ln -s 1 " + drill + "/good; ln -s no " + drill + "/failure; " + TIMER
+                + " now");
         assertThat(directory.resolve("forgot")).doesNotExist();
 
-        run("rm -r " + drill + "; " + TIMER + " now");
+        run("rm " + drill + "/failure; " + TIMER + " now");
         assertThat(directory.resolve("forgot")).exists();
+    }
+
+    @Test
+    void without_the_command_only_files_at_rest_are_good_and_they_push_out_nothing() throws Exception {
+        install(Entries.NONE
+                .with("keep", Entries.NONE.with("last", Values.number(1)))
+                .with("service", Values.text("absent"))
+                .with("command", Values.texts(List.of("true"))));
+        stubRestic(":");
+        assertThat(failure()).contains("task1 uses the volume, but no task of absent ran the command");
+
+        assertThat(run("rm running; " + TIMER + " now")).contains("no task is running");
+
+        assertThat(record().lastGood()).isPresent();
+        assertThat(directory.resolve("forgot")).doesNotExist();
+    }
+
+    @Test
+    void a_snapshot_that_cannot_be_read_is_not_taken_for_none() throws Exception {
+        BackupSpec spec = install(Entries.NONE);
+        initialize(spec);
+        restic("backup --host shop --tag db calls");
+        run("find repository/snapshots -type f -exec chmod u+w {} + -exec truncate -s 50 {} +");
+
+        assertThatThrownBy(() -> snapshots(spec)).hasMessageContaining("a snapshot cannot be read");
     }
 
     @Test
@@ -193,7 +231,11 @@ class BackupScriptTest {
         }
         assertThat(directory.resolve("backed-up")).doesNotExist();
 
-        assertThat(run("rm running; ln -s 1 " + VOLUME + "/skep-copy; " + TIMER + " now"))
+        run("rm running; ln -s 1 " + VOLUME + "/skep-copy");
+        assertThat(failure()).contains("the command failed the last time");
+
+        install(Entries.NONE.with("command", Values.texts(List.of("true"))));
+        assertThat(run("touch running; " + TIMER + " now; rm running; " + TIMER + " now"))
                 .contains("no task is running");
         assertThat(directory.resolve("backed-up")).exists();
         assertThat(record().failure()).isEmpty();

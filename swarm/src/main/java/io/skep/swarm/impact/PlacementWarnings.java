@@ -81,7 +81,7 @@ public final class PlacementWarnings implements PlanCheck {
                     .withHint("Back up that data before you apply."));
         } else if (forecast.anonymous(impact.effects()).containsAll(impact.leftBehind())) {
             return Optional.empty();
-        } else if (forecast.mayLeaveData(impact.effects())) {
+        } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
             return Optional.of(volumes.leftBehindWarning(service, cause(forecast, impact)));
         }
         return Optional.of(Diagnostic.warning(

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -29,7 +30,7 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
     public static final String STATUS = "status";
 
     /** The observed value that an active volume has only if the container that protects it from pruning does not run. */
-    public static final String KEEPER = "keeper";
+    public static final String KEEPER = BackupSpec.KEEPER;
 
     private static final String GATE_PREFIX = "io.skep.volume.";
     private static final SpecReader<LocalVolumeSpec> READER = SpecReader.of(LocalVolumeSpec.class);

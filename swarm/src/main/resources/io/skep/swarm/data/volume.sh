@@ -228,23 +228,11 @@ mark) # GENERATION
     [ -n "$(generation "$volume")" ] || ln -sfn "$1" "$volume/skep-series"
     mark "$volume" "$1"
     keep ;;
-anonymous) # The volumes that an image declares, that no mount of the task covers, and that have a file from after its start.
+anonymous)
     running=$(users)
     say_each user "$running"
-    running=$(tasks)
-    for task in $running; do
-        # shellcheck disable=SC2016 # a Go template
-        facts=$(docker inspect --format '{{index .Config.Labels "com.docker.swarm.service.name"}}{{println}}{{.HostnamePath}}
-{{range .HostConfig.Mounts}}target {{.Target}}{{println}}{{end}}{{range .Mounts}}{{if eq .Type "volume"}}volume {{.Name}} {{.Destination}}{{println}}{{end}}{{end}}' "$task") ||
-            { tasks | grep -qx "$task" || continue; exit 1; }
-        set -- $facts
-        for each in $(printf '%s\n' "$@" | sed -n 's/^volume //p'); do
-            if ! printf '%s\n' "$@" | sed -n '/^target /{s,//*,/,g;s,/$,,;p;}' | grep -qxF "target ${each#* }" &&
-                [ -n "$(cd "$root/${each%% *}/_data" && newer "$2" ! -type d ! -type s | head -n 1)" ]; then
-                say anonymous "$1 $each"
-            fi
-        done
-    done ;;
+    found=$(anonymous_volumes "$root" "$name")
+    say_each anonymous "$found" ;;
 keep) begin; [ -z "$(generation "$volume")" ] || keep ;;
 release) release ;;
 key)
@@ -325,7 +313,7 @@ restore) # SNAPSHOT. The repository's settings arrive on standard input, so that
     # A lock may be that of a host that is lost. If a prune does run, it can only make this fail. Each host sets its own SELinux labels.
     restic restore --no-lock --verify --target "$incoming" "$1" \
         $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') >&2
-    [ -d "$incoming/_data" ] || die "the snapshot $1 is not a backup of a volume" ;;
+    { [ -d "$incoming/_data" ] && [ ! -L "$incoming/_data" ]; } || { rm -f "$incoming/_data"; die "the snapshot $1 does not hold the files of a volume"; } ;;
 publish) begin; flush; rename "$staged" "$name" ;;
 *) die "there is no action $action" ;;
 esac

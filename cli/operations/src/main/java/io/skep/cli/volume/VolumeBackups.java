@@ -1,5 +1,6 @@
 package io.skep.cli.volume;
 
+import io.skep.cli.health.TimerHealth;
 import io.skep.cli.health.VolumeHealth;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
@@ -19,6 +20,8 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
+import io.skep.provision.timer.BackupRecord;
+import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.RunBackup;
 import io.skep.provision.timer.RunDrill;
 import io.skep.swarm.data.RestoreVolume;
@@ -76,6 +79,13 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
 
     /** Returns the step that backs up now. The stamp tells this backup from earlier ones. */
     public Step backUp(String stamp) {
+        if (volume.backups()
+                .flatMap(TimerHealth::record)
+                .filter(BackupRecord::outdated)
+                .isPresent()) {
+            context.progress("warning: the backup script of volume " + volume.name() + " is outdated: "
+                    + OutdatedBackupScripts.FLAW + ". `skep plan` says how to replace it");
+        }
         return new RunBackup(
                 volume.address().as(Kinds.BACKUP), timerHost(), volume.name(), stamp + "-" + state.serial());
     }

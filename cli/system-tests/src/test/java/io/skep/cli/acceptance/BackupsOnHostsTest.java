@@ -168,6 +168,9 @@ class BackupsOnHostsTest {
         }
         assertThat(shell(lab, TASKS)).isEmpty();
         assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
+        assertThat(skep.run("apply", "-replace=backup.db", "-auto-approve", PASSWORD)
+                        .text())
+                .contains("volume-db.backup is running");
 
         shell(lab, "systemctl kill --signal KILL held; rm /usr/local/bin/restic");
 

@@ -6,6 +6,7 @@ import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.provision.timer.BackupType;
+import io.skep.swarm.data.SimulatedVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class BackupsTest {
             }
             volume "files" { host = host.b }
             """;
+    private static final String EARLIER_SCRIPT = "try backup --host \"$topology\" --tag \"$name\" _data\n";
     private static final String STATE = "/var/lib/skep/timers/volume-db.backup/";
 
     @TempDir
@@ -174,6 +176,9 @@ class BackupsTest {
                 .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
 
+        repositoryHas("b", "db:failed-drill", "db");
+        assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
+
         fleet.vanish("b");
         repositoryHas("a", "db", "db:incomplete");
         assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000000");
@@ -198,12 +203,23 @@ class BackupsTest {
 
     @Test
     void the_script_of_an_earlier_release_is_a_warning_until_the_timer_is_replaced() {
-        fleet.write(
-                "b", "/etc/skep/timers/volume-db.backup", "try backup --host \"$topology\" --tag \"$name\" _data\n");
+        fleet.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
         assertThat(run(0, "plan -detailed-exitcode")).contains("Backup script is outdated", "-replace=backup.db");
         assertThat(run(0, "status")).contains("script of volume db is outdated").doesNotContain("changed outside");
 
+        assertThat(run(0, "volume backup db")).contains("outdated");
+
         assertThat(run(0, "apply -replace=backup.db -auto-approve")).doesNotContain("outdated", "volume.db must");
+        assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
+    }
+
+    @Test
+    void the_apply_that_starts_a_keeper_also_replaces_the_script_of_an_earlier_release() {
+        fleet.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
+        fleet.write("b", SimulatedVolumes.unkeptFile("db"), "");
+
+        assertThat(run(0, "apply -auto-approve")).contains("\"outdated\" -> \"active\"");
+
         assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
     }
 
