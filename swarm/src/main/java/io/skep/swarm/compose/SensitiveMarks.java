@@ -12,10 +12,12 @@ import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Carries sensitive values through the Compose loader, which works on plain strings. A sensitive variable is
@@ -88,6 +90,25 @@ public final class SensitiveMarks {
                 : new Secret(
                         Values.text(parts.stream().map(SensitiveMarks::textOf).collect(Collectors.joining())),
                         new Source(JOIN, Entries.NONE.with("parts", new Items(parts))));
+    }
+
+    /**
+     * Returns what the loader may make of a value that it gets without a mark. It capitalizes capabilities, splits pairs and
+     * options, and splits a command into words, where the value may start and end inside quotes.
+     */
+    public static Stream<String> interpretations(String value) {
+        List<String> quotes = List.of("", "'", "\"");
+        Stream<String> words = quotes.stream()
+                .flatMap(before -> quotes.stream().map(after -> before + value + after))
+                .flatMap(command -> ShellWords.split(command).stream().flatMap(List::stream));
+        return Stream.of(
+                        Stream.of(value, value.toUpperCase(Locale.ROOT)),
+                        Stream.of(value.split("\\s+")),
+                        Stream.of(value.split("=", 2)),
+                        Stream.of(value.split("[:,]")),
+                        words)
+                .flatMap(texts -> texts)
+                .distinct();
     }
 
     /** Returns whether a secret was joined from several parts, of which its source stores the plain ones. */

@@ -43,7 +43,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -144,10 +143,8 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                 SensitiveAttributes.warn(block, "environment." + name);
             }
         });
-        // The loader splits a command into words, and capitalizes capabilities.
         List<String> inClear = OpaqueValues.texts(new Entries(variables))
-                .flatMap(text ->
-                        Stream.concat(Stream.of(text, text.toUpperCase(Locale.ROOT)), Stream.of(text.split("\\s+"))))
+                .flatMap(SensitiveMarks::interpretations)
                 .toList();
         return loadChecked(block.withBody(block.body().with("environment", new Entries(variables)))).stream()
                 .map(resource -> ClearSecrets.mark(resource, inClear))

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SensitiveVariablesTest {
@@ -105,5 +106,28 @@ class SensitiveVariablesTest {
                 .doesNotContain("ter$2");
         assertThat(spec.toString()).containsIgnoringCase("ter$2");
         assertThat(redactor.redactOwn(spec.toString())).doesNotContainIgnoringCase("ter$2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            command: login ${P}              | CANARY1 CANARY2\\\\CANARY3
+            command: login ${P}              | CANARY1 'CANARY2 CANARY3'CANARY4
+            entrypoint: login --key=${P}     | CANARY1\\ CANARY2 "CANARY3"
+            command: sh -c "login ${P}"      | CANARY1\\CANARY2" "CANARY3
+            command: sh -c 'login ${P}'      | CANARY1'CANARY2 '\\CANARY3
+            environment: ['${P}']            | CANARY1=CANARY2
+            volumes: ['${P}']                | /CANARY1:/CANARY2
+            """)
+    void each_part_that_the_loader_makes_of_such_a_value_is_listed(String keys, String value) {
+        Secret map = new Secret(Entries.NONE.with("P", Values.text(value)), new Source("var.m", Entries.NONE));
+        Entries spec = StackFixture.service(keys)
+                .put("environment", map)
+                .resource("service.shop_web")
+                .spec();
+        Redactor redactor = new Redactor();
+        redactor.registerInClear(spec);
+
+        assertThat(spec.toString()).contains("CANARY");
+        assertThat(redactor.redactOwn(spec.toString())).doesNotContain("CANARY");
     }
 }
