@@ -41,6 +41,8 @@ public record ChangeSetting(
             if [ "$1" = confirm ]; then rm -rf $trial; else sh $trial/revert; fi
             """;
 
+    static final String LOSES_CONTENT = "loses_content";
+
     private static final int ALREADY_REVERTED = 3;
     private static final int SHOWN_LINES = 12;
 
@@ -65,6 +67,18 @@ public record ChangeSetting(
         return rolling;
     }
 
+    /** Returns whether this is a removal that may delete content that skep did not write. */
+    public boolean losesContent() {
+        return spec.entries().containsKey(LOSES_CONTENT);
+    }
+
+    private String action() {
+        if (remove) {
+            return SettingCall.REMOVE;
+        }
+        return spec.entries().containsKey(ObservedSetting.CONTAINERD_WAITS) ? SettingCall.ORDER : SettingCall.APPLY;
+    }
+
     private SettingKind kind() {
         return SettingKind.of(address).orElseThrow();
     }
@@ -84,11 +98,7 @@ public record ChangeSetting(
         if (kind() == SettingKind.RESTIC && !remove) {
             new ResticDelivery(context, address, resolved).deliver();
         }
-        SettingCall call = SettingCall.of(
-                        address,
-                        resolved,
-                        remove ? SettingCall.REMOVE : SettingCall.APPLY,
-                        SettingBlock.isSensitive(spec))
+        SettingCall call = SettingCall.of(address, resolved, action(), SettingBlock.isSensitive(spec))
                 .put("dropped", dropped)
                 .put("markers", markers)
                 .put("login", Login.READER.read(context.outputs(target())).user())
@@ -122,7 +132,10 @@ public record ChangeSetting(
         }
         return remove
                 ? Entries.NONE
-                : SettingType.outputs(kind(), SettingSpec.of(resolved).claims(kind()));
+                : KeptFields.record(
+                        SettingType.outputs(kind(), SettingSpec.of(resolved).claims(kind())),
+                        KeptFields.in(spec),
+                        Entries.NONE);
     }
 
     private static Duration trial() {

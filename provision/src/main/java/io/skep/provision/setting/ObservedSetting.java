@@ -37,6 +37,7 @@ final class ObservedSetting {
 
     private final SettingKind kind;
     private final RefreshTarget target;
+    private final KeptFields kept;
     private final List<Reading> readings;
 
     /** The readings of the same path or name as the first. */
@@ -45,8 +46,9 @@ final class ObservedSetting {
     private Entries values;
     private Entries changes = Entries.NONE;
 
-    private ObservedSetting(SettingKind kind, RefreshTarget target, List<Reading> readings) {
+    private ObservedSetting(SettingKind kind, RefreshTarget target, KeptFields kept, List<Reading> readings) {
         this.kind = kind;
+        this.kept = kept;
         this.target = target;
         this.readings = readings;
         this.own = readings.stream()
@@ -57,8 +59,8 @@ final class ObservedSetting {
         this.values = new Entries(known);
     }
 
-    static Observed of(SettingKind kind, RefreshTarget target, List<Reading> readings) {
-        return new ObservedSetting(kind, target, readings).observed();
+    static Observed of(SettingKind kind, RefreshTarget target, KeptFields kept, List<Reading> readings) {
+        return new ObservedSetting(kind, target, kept, readings).observed();
     }
 
     private Observed observed() {
@@ -75,11 +77,11 @@ final class ObservedSetting {
         if (!readings.isEmpty()) {
             readFields();
         }
-        if (target.desired().isEmpty()) {
+        if (target.desired().isEmpty() && !kept.isRefreshOnly(target)) {
             values = values.with(
                     "on_removal",
                     all("removal").isEmpty() ? Value.NOTHING : Values.text(String.join("; ", all("removal"))));
-        } else {
+        } else if (target.desired().isPresent()) {
             if (target.stored().isEmpty()) {
                 change("managed", Values.bool(false), Values.bool(true));
             }
@@ -93,7 +95,7 @@ final class ObservedSetting {
         }
         return new Observed.Present(
                 changes.entries().isEmpty() ? values : values.with(CHANGES, changes),
-                SettingType.outputs(kind, claims));
+                KeptFields.record(SettingType.outputs(kind, claims), kept.names(), target.outputs()));
     }
 
     private void readFields() {
@@ -170,6 +172,7 @@ final class ObservedSetting {
     /** A replacement compares the old path, but it also overwrites whatever is at the new one. */
     private void showFileAtNewPath() {
         if (kind == SettingKind.FILE
+                && !KeptFields.hasContent(kept.names())
                 && own.size() < readings.size()
                 && readings.getLast().answer().has("exists")) {
             Reading next = readings.getLast();

@@ -33,6 +33,10 @@ record SettingCall(SettingKind kind, SortedMap<String, String> variables) {
     static final String READ = "read";
     static final String APPLY = "apply";
     static final String REMOVE = "remove";
+
+    /** Only makes containerd wait for a mount. It does not look at the device, whose name may mean another disk by now. */
+    static final String ORDER = "order";
+
     static final int TRIAL_SECONDS = 60;
 
     /** The shell's name, by which a process list and a simulated host recognize the scripts. */

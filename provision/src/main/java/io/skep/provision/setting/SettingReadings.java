@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -23,8 +24,14 @@ import java.util.stream.Stream;
  * Thread-safe.
  *
  * @param desired the answer for each setting as it is configured, which says what stands in its way
+ * @param losesContent for each stored setting, whether its removal would delete content that skep did not write
+ * @param unrecorded the settings whose content is ignored, although the state does not say so yet
  */
-record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> desired) {
+record SettingReadings(
+        Map<Address, HostAnswers> hosts,
+        Map<Address, Answer> desired,
+        Map<Address, Boolean> losesContent,
+        Set<Address> unrecorded) {
 
     /** One host's answers, or why it gave none. */
     static final class HostAnswers {
@@ -40,7 +47,11 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> des
         return context.cache()
                 .computeIfAbsent(
                         SettingReadings.class,
-                        () -> new SettingReadings(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()));
+                        () -> new SettingReadings(
+                                new ConcurrentHashMap<>(),
+                                new ConcurrentHashMap<>(),
+                                new ConcurrentHashMap<>(),
+                                ConcurrentHashMap.newKeySet()));
     }
 
     /** Returns the readings of the stored and then the desired spec, as far as each can be read. */
@@ -49,12 +60,12 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> des
         HostAnswers known = hosts.computeIfAbsent(host, _ -> new HostAnswers());
         known.lock.lockInterruptibly();
         try {
-            if (!calls(target).allMatch(known.answers::containsKey)) {
+            if (!calls(context, target).allMatch(known.answers::containsKey)) {
                 ask(context, target, host, known);
             }
             List<Reading> readings = new ArrayList<>();
             for (Entries spec : specs(target)) {
-                Answer answer = Objects.requireNonNull(known.answers.get(call(target, spec)));
+                Answer answer = Objects.requireNonNull(known.answers.get(call(context, target, spec)));
                 if (answer.status() != 0) {
                     throw new RemoteException(
                             "cannot read it on " + host.label() + ": " + String.join("; ", answer.output()), false);
@@ -62,6 +73,12 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> des
                 readings.add(new Reading(spec, answer));
                 if (target.desired().equals(Optional.of(spec))) {
                     desired.put(target.address(), answer);
+                }
+                if (target.stored().equals(Optional.of(spec))) {
+                    losesContent.merge(target.address(), answer.has("loses"), Boolean::logicalOr);
+                    if (answer.has("unshared") && !KeptFields.hasContent(KeptFields.in(target.outputs()))) {
+                        unrecorded.add(target.address());
+                    }
                 }
             }
             return readings;
@@ -80,7 +97,7 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> des
                         host, address -> SettingKind.of(address).isPresent()))
                 .filter(other -> SettingType.host(other).equals(host));
         List<SettingCall> calls = Stream.concat(Stream.of(target), others)
-                .flatMap(SettingReadings::calls)
+                .flatMap(other -> calls(context, other))
                 .filter(call -> !known.answers.containsKey(call))
                 .distinct()
                 .toList();
@@ -102,12 +119,16 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, Answer> des
         }
     }
 
-    private static Stream<SettingCall> calls(RefreshTarget target) {
-        return specs(target).stream().map(spec -> call(target, spec));
+    private static Stream<SettingCall> calls(ReadContext context, RefreshTarget target) {
+        return specs(target).stream().map(spec -> call(context, target, spec));
     }
 
-    private static SettingCall call(RefreshTarget target, Entries spec) {
-        return SettingCall.of(target.address(), spec, SettingCall.READ, false);
+    private static SettingCall call(ReadContext context, RefreshTarget target, Entries spec) {
+        KeptFields kept = KeptFields.of(context, target);
+        SettingCall call = SettingCall.of(target.address(), spec, SettingCall.READ, false);
+        return call.put(SettingKind.KEPT, KeptFields.expand(call.kind(), kept.names()))
+                .put("leaving", kept.removed() ? "yes" : "")
+                .put("refreshing", kept.isRefreshOnly(target) ? "yes" : "");
     }
 
     private static List<Entries> specs(RefreshTarget target) {

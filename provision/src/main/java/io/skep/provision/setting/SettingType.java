@@ -5,7 +5,6 @@ import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
@@ -16,7 +15,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
@@ -32,7 +30,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The resource type of one kind of setting on one host. */
@@ -118,7 +115,11 @@ public final class SettingType extends OnHostType implements Diffing {
                 target.desired().isPresent() ? Optional.empty() : successor(context, target, host);
         return successor.isPresent()
                 ? new Observed.Foreign(successor.get().block() + " manages it now")
-                : ObservedSetting.of(kind, target, SettingReadings.of(context).read(context, target, host));
+                : ObservedSetting.of(
+                        kind,
+                        target,
+                        KeptFields.of(context, target),
+                        SettingReadings.of(context).read(context, target, host));
     }
 
     /** Finds the block that has taken over all that a removed one managed, so that the plan announces no removal. */
@@ -196,7 +197,10 @@ public final class SettingType extends OnHostType implements Diffing {
         if (changesHost(update) || context.isPending(update.address())) {
             return complete(configure(update.address(), update.after()), context);
         }
-        Entries quiet = update.after().with("restart", Value.NOTHING).with("reboot", Value.NOTHING);
+        Entries quiet = update.after()
+                .with("restart", Value.NOTHING)
+                .with("reboot", Value.NOTHING)
+                .with(ObservedSetting.CONTAINERD_WAITS, Values.bool(true));
         return update.differences().stream().map(Difference::path).anyMatch(ObservedSetting.CONTAINERD_WAITS::equals)
                 ? complete(configure(update.address(), quiet), context)
                 : List.of();
@@ -239,7 +243,8 @@ public final class SettingType extends OnHostType implements Diffing {
         List<String> markers = reboots
                 ? List.of(RestartForSettings.REBOOT)
                 : spec.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();
-        Entries values = step.remove() ? step.spec() : withKept(address, step.spec(), context);
+        Entries values =
+                step.remove() ? forRemoval(address, step.spec(), context) : withKept(address, step.spec(), context);
         Step change = new ChangeSetting(
                 address, values, step.remove(), List.copyOf(dropped), markers, isInUse(context, host));
         if (step.remove() && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
@@ -256,17 +261,30 @@ public final class SettingType extends OnHostType implements Diffing {
      * such as one on the data disk of a replaced host.
      */
     private Entries withKept(Address address, Entries spec, PlanContext context) {
-        Lifecycle lifecycle = context.lifecycle(address);
-        Stream<String> ignored = lifecycle.ignoresAll()
-                ? Stream.concat(
-                        Stream.of(SettingKind.IN_EFFECT, "repository"),
-                        schema.attributes().stream().map(Attribute::name))
-                : lifecycle.ignoredPaths().stream()
-                        .map(path -> path.stream().map(IgnoreChanges::keyOf).collect(Collectors.joining(".")));
-        List<String> kept = ignored.filter(
-                        field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
+        List<String> ignored = IgnoreChanges.fields(context.lifecycle(address));
+        List<String> kept = KeptFields.expand(kind, ignored).stream()
+                .filter(field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
                 .toList();
-        return kept.isEmpty() ? spec : spec.with(SettingKind.KEPT, Values.texts(kept));
+        return KeptFields.record(
+                kept.isEmpty() ? spec : spec.with(SettingKind.KEPT, Values.texts(kept)), ignored, Entries.NONE);
+    }
+
+    /** Adds the ignored fields, and whether the removal loses content. Without a reading, it may. */
+    private Entries forRemoval(Address address, Entries spec, PlanContext context) {
+        List<String> ignored = Stream.concat(
+                        IgnoreChanges.fields(context.lifecycle(address.withoutDeposedSuffix())).stream(),
+                        context.observed(address) instanceof Observed.Present present
+                                ? KeptFields.in(present.outputs()).stream()
+                                : Stream.empty())
+                .distinct()
+                .toList();
+        boolean loses = context.survey(SettingReadings.class)
+                .map(readings -> readings.losesContent().get(address.withoutDeposedSuffix()))
+                .orElse((kind == SettingKind.FILE || kind == SettingKind.UNIT) && !KeptFields.hasContent(ignored));
+        Entries values = loses ? spec.with(ChangeSetting.LOSES_CONTENT, Values.bool(true)) : spec;
+        return ignored.isEmpty()
+                ? values
+                : values.with(SettingKind.KEPT, Values.texts(KeptFields.expand(kind, ignored)));
     }
 
     /** Returns false for a host that this plan sets up, where a mistake interrupts nothing. */

@@ -52,7 +52,9 @@ public final class SettingsCheck implements PlanCheck {
                                         kind,
                                         values,
                                         SettingSpec.of(values),
-                                        SettingType.changesHost(context.change(address)))));
+                                        SettingType.changesHost(context.change(address))
+                                                || (context.isPending(address)
+                                                        && context.change(address) instanceof Change.Update))));
             }
         }
         List<Setting> removed = new ArrayList<>();
@@ -117,6 +119,18 @@ public final class SettingsCheck implements PlanCheck {
                     check(setting, findings);
                 }
                 checkRemovals(setting, findings);
+                if (!setting.changes()
+                        && context.survey(SettingReadings.class)
+                                .filter(readings -> readings.unrecorded().contains(setting.address()))
+                                .isPresent()) {
+                    findings.add(
+                            finding(
+                                    Severity.WARNING,
+                                    "Ignored content is not recorded yet",
+                                    setting,
+                                    "the state does not say that its content is ignored, so removing the block now would discard that content.",
+                                    "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it too."));
+                }
             }
             return findings.stream().distinct().toList();
         }
@@ -220,6 +234,15 @@ public final class SettingsCheck implements PlanCheck {
                                             setting,
                                             "there is no " + thing + ".",
                                             "Correct the block, or add one that provides it.")));
+            if (answer.get().has("another_disk")) {
+                findings.add(finding(
+                        Severity.WARNING,
+                        "Mount gets another disk",
+                        setting,
+                        setting.spec().device().orElse("") + " is not the disk that skep mounted at "
+                                + setting.spec().path().orElse("") + ", and takes its place.",
+                        "Device names can change at boot. To keep the disk, set device to its UUID in /etc/fstab."));
+            }
             if (answer.get().has("formats")) {
                 findings.add(finding(
                         Severity.WARNING,

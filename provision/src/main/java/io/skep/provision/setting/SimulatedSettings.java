@@ -1,5 +1,6 @@
 package io.skep.provision.setting;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.step.RestartForSettings;
@@ -38,7 +39,7 @@ record SimulatedSettings(SortedMap<String, String> files) {
         for (SettingCall call : SettingCall.parse(command)) {
             if (call.get("action").equals(SettingCall.READ)) {
                 read(call, out);
-            } else {
+            } else if (!call.get("action").equals(SettingCall.ORDER)) {
                 change(call);
             }
             out.append("=end 0\n");
@@ -53,7 +54,7 @@ record SimulatedSettings(SortedMap<String, String> files) {
         if (call.get("action").equals(SettingCall.REMOVE)) {
             if (files.remove(record) != null) {
                 String written = files.remove(record + ".shared");
-                if (written == null || written.equals("=" + files.get(location(call)))) {
+                if (written == null ? !keepsContent(call) : written.equals("=" + files.get(location(call)))) {
                     files.compute(location(call), (_, _) -> files.get(record + ".earlier"));
                 }
                 files.remove(record + ".earlier");
@@ -72,7 +73,7 @@ record SimulatedSettings(SortedMap<String, String> files) {
             String content = call.kind() == SettingKind.RESTIC
                     ? call.get("sha256")
                     : new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1);
-            if (call.get(SettingKind.KEPT).lines().noneMatch(SettingKind.CONTENT::equals)) {
+            if (!keepsContent(call)) {
                 files.put(location(call), content);
                 files.remove(record + ".shared");
             } else if (files.putIfAbsent(location(call), content) == null) {
@@ -104,14 +105,32 @@ record SimulatedSettings(SortedMap<String, String> files) {
         if (content != null) {
             out.append("=exists \n").append(Objects.requireNonNullElse(reported, ""));
             if (call.kind() == SettingKind.FILE || call.kind() == SettingKind.UNIT) {
-                out.append("=content "
-                        + Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.ISO_8859_1)) + "\n");
+                readContent(call, content.getBytes(StandardCharsets.ISO_8859_1), out);
             } else if (call.kind() == SettingKind.RESTIC && (reported == null || !content.equals(call.get("sha256")))) {
                 out.append("=in_effect false\n");
             }
         } else if (call.kind() == SettingKind.COMMAND) {
             out.append("=exists \n=in_effect false\n");
         }
+    }
+
+    private void readContent(SettingCall call, byte[] content, StringBuilder out) {
+        String record = record(call, call.get("id"));
+        boolean shared = files.containsKey(record + ".shared");
+        boolean edited = !call.get("digest").isEmpty() && !Sha256.hex(content).equals(call.get("digest"));
+        if (keepsContent(call)) {
+            out.append(files.containsKey(record) && !shared ? "=unshared \n" : "");
+        } else if (edited && (shared || !call.get("leaving").isEmpty())) {
+            out.append("=other content that skep did not write\n").append(shared ? "" : "=loses \n");
+        } else {
+            out.append("=content " + Base64.getEncoder().encodeToString(content) + "\n")
+                    .append(edited ? "=loses \n" : "");
+        }
+    }
+
+    private static boolean keepsContent(SettingCall call) {
+        return (call.kind() == SettingKind.FILE || call.kind() == SettingKind.UNIT)
+                && call.get(SettingKind.KEPT).lines().anyMatch(SettingKind.CONTENT::equals);
     }
 
     private static Stream<String> items(SettingCall call) {

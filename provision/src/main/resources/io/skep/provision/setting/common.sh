@@ -65,7 +65,7 @@ change() {
     (
         set -e
         rec=$store/$kind/$id changed='' saved=0
-        [ "$action" = remove ] || "${kind}_check"
+        [ "$action" != apply ] || "${kind}_check"
         "${kind}_$action"
         [ -z "$changed" ] || notify
     ) 9>&-
@@ -217,35 +217,76 @@ write_content() {
     sha256sum < "$1" > "$rec/written"
 }
 claim_content() {
+    if [ -e "$rec/claimed" ] && has_written; then : >> "$rec/written"; fi
     claim_file "$1"
     if keeps content; then : > "$rec/shared"; else rm -f "$rec/shared"; fi
 }
+# Release 0.3.0 always wrote the file, and recorded no digest.
+has_written() { [ -e "$rec/written" ] || [ ! -e "$rec/shared" ]; }
 is_written() { [ -f "$1" ] && [ ! -L "$1" ] && [ "$(sha256sum < "$1")" = "$(cat "$rec/written" 2> /dev/null)" ]; }
-belongs_to_others() { [ -e "$rec/shared" ] && { ! is_written "$1" && { exists "$1" || [ ! -e "$rec/written" ]; }; }; }
+belongs_to_others() { { [ -e "$rec/shared" ] || keeps content; } && ! is_written "$1" && { exists "$1" || ! has_written; }; }
+# The state's content is no proof by itself, because a refresh may have copied it from the host.
+is_first_version() {
+    [ ! -e "$rec/written" ] && [ -f "$1" ] && [ "$(sha256sum < "$1")" = "$digest  -" ] && [ "$(stat -c %Y "$1")" -le $(($(stat -c %Y "$rec/claimed") + 1)) ]
+}
+# A file that skep overwrote cannot return while another program's file stays in its place.
+has_displaced() { exists "$rec/earlier" && has_written; }
+spare_displaced() {
+    has_displaced || return 0
+    spared=$(mktemp -d "$rec.earlier.XXXXXX")
+    undo rm -rf "$spared"
+    cp -a "$rec/earlier" "$spared/${1##*/}"
+}
 say_release() {
+    if keeps content && [ -e "$rec/claimed" ] && [ ! -e "$rec/shared" ]; then say unshared; fi
     if belongs_to_others "$1"; then
         say removal "the file stays, because skep did not write its content"
+        if has_displaced; then say removal "the earlier file is kept in $rec.earlier.*"; fi
     elif [ -e "$rec/claimed" ]; then
         if exists "$rec/earlier"; then say removal "the earlier file is restored"; else say removal "the file is deleted"; fi
-        # Release 0.3.0 recorded no digest.
-        if [ -f "$1" ] && ! is_written "$1" && { [ -e "$rec/written" ] || [ "$(sha256sum < "$1")" != "$digest  -" ]; }; then
-            say removal "changes made to its content on the host are lost"
+        if exists "$1" && ! is_written "$1" && ! is_first_version "$1"; then
+            say removal "any changes made to its content on the host are lost"
+            say loses
         fi
     fi
 }
 
+# What belongs to another program may be secret, so it stays on the host. A block that is gone cannot say whose it is.
 say_content() {
+    if keeps content; then return; fi
     if [ -L "$1" ]; then
         say other "a link to $(readlink "$1" | tr -d '\n')"
     elif [ ! -f "$1" ]; then
         say other "no file"
     elif [ "$(sha256sum < "$1")" = "$digest  -" ]; then
         say same
+    elif [ -e "$rec/shared" ] || [ -n "$leaving" ]; then
+        say other "content that skep did not write"
     elif [ "$(wc -c < "$1")" -gt "$largest" ]; then
         say other "a file of $(wc -c < "$1") bytes"
     else
         say content "$(base64 < "$1" | tr -d '\n')"
     fi
+}
+
+drop_in() { echo "/etc/systemd/system/${1:-docker}.service.d/skep-mount-$id.conf"; }
+require_mount() { write_file "$(drop_in "$1")" "$(encode '[Unit]' "RequiresMountsFor=\"$(printf %s "$path" | sed 's/%/%%/g')\"")" 644; }
+# Succeeds if the mount is above, at or inside containerd's data directory.
+covers_containerd() {
+    [ "$init" = systemd ] || return 1
+    root=$(sed -n "s/^ *root *= *[\"']\(\/[^\"']*\).*/\1/p; /^ *\[/q" /etc/containerd/config.toml 2> /dev/null || :)
+    for each in /var/lib/containerd $root $(readlink -f "${root:-/var/lib/containerd}" || :); do
+        case $each/ in "$path"/*) return 0 ;; esac
+        case $path in "$each"/*) return 0 ;; esac
+    done
+    return 1
+}
+hold_containerd() {
+    covers_containerd || return 0
+    # This matters only at the next boot, so it is no reason to restart anything.
+    changed_before=$changed
+    require_mount containerd
+    changed=$changed_before
 }
 
 # Sets loaded, active, failed and boots, and also fixed (it cannot be enabled) and brief (it ends by design).

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154,SC2034
+# shellcheck shell=sh disable=SC2154,SC2034,SC2046
 # The kinds file and directory. See common.sh.
 
 check_owner() {
@@ -44,17 +44,46 @@ file_apply() {
         # In place, because another program may be writing to it.
         set_owner "$owner" "$group" "$mode"
     fi
+    follow_containerd
+}
+
+# containerd's configuration comes after the mounts, and may move its data onto one of them.
+follow_containerd() {
+    [ "$path" = /etc/containerd/config.toml ] && [ -d "$store/mount" ] || return 0
+    own_id=$id own_rec=$rec
+    records=$(find "$store/mount" -mindepth 1 -maxdepth 1 -type d)
+    for rec in $records; do
+        id=${rec##*/}
+        path=$(sed -n 's/%%/%/g; s/^RequiresMountsFor="\(.*\)"$/\1/p' "$(drop_in docker)" 2> /dev/null || :)
+        [ -z "$path" ] || hold_containerd
+    done
+    id=$own_id rec=$own_rec path=/etc/containerd/config.toml
+}
+
+is_regular() { [ -f "$1" ] && [ ! -L "$1" ]; }
+owner_of() { stat -c "%u$nl%g${nl}0%04a" "$1"; }
+# restore_owner OWNER GROUP MODE
+restore_owner() {
+    owner=$1 group=$2 mode=$3
+    keep_owner
+    set_owner "$owner" "$group" "$mode"
 }
 
 file_remove() {
     [ -e "$rec" ] || return 0
     undo_record
     if ! belongs_to_others "$path"; then
+        if is_regular "$path" && is_regular "$rec/earlier"; then
+            if keeps owner; then chown "$(stat -c %u "$path")" "$rec/earlier"; fi
+            if keeps group; then chgrp "$(stat -c %g "$path")" "$rec/earlier"; fi
+            if keeps mode; then chmod "$(stat -c %a "$path")" "$rec/earlier"; fi
+        fi
         release_file "$path"
-    elif [ -f "$path" ] && [ ! -L "$path" ] && [ -f "$rec/earlier" ] && [ ! -L "$rec/earlier" ]; then
-        # shellcheck disable=SC2046
-        set_owner $(stat -c "%u$nl%g${nl}0%04a" "$rec/earlier")
+    else
+        spare_displaced "$path"
+        if is_regular "$path" && is_regular "$rec/earlier"; then restore_owner $(owner_of "$rec/earlier"); fi
     fi
+    follow_containerd
     remove_directories
     rm -rf "$rec"
 }
@@ -86,7 +115,7 @@ set_owner() {
 }
 
 directory_apply() {
-    if open_record && [ -d "$path" ]; then stat -c "%u$nl%g${nl}0%04a" "$path" > "$rec/earlier"; fi
+    if open_record && [ -d "$path" ]; then owner_of "$path" > "$rec/earlier"; fi
     [ -d "$path" ] || changed=yes
     keep_owner
     make_directory "$path"
@@ -94,8 +123,7 @@ directory_apply() {
 }
 
 directory_remove() {
-    # shellcheck disable=SC2046
-    if [ -e "$rec/earlier" ] && [ -d "$path" ]; then set_owner $(cat "$rec/earlier"); fi
+    if [ -e "$rec/earlier" ] && [ -d "$path" ]; then restore_owner $(cat "$rec/earlier"); fi
     if [ -e "$rec/directories" ]; then changed=yes; fi
     remove_directories
     close_record

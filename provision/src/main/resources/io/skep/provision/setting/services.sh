@@ -32,7 +32,7 @@ set_unit() {
     esac
 }
 
-release_unit() { belongs_to_others "$(unit_file)" || release_file "$(unit_file)"; }
+release_unit() { if belongs_to_others "$(unit_file)"; then spare_displaced "$(unit_file)"; else release_file "$(unit_file)"; fi; }
 
 unit_apply() {
     if open_record && $loaded; then printf '%s\n' "$boots" "$active" > "$rec/existed"; fi
@@ -58,7 +58,10 @@ unit_remove() {
         release_unit
         [ -z "$changed" ] || refresh_unit restart "$name"
         unit_state "$name"
-        if $loaded; then set_unit $(cat "$rec/existed"); fi
+        set -- $(cat "$rec/existed")
+        if keeps enabled; then set -- "$boots" "$2"; fi
+        if keeps running; then set -- "$1" "$active"; fi
+        if $loaded; then set_unit "$@"; fi
     else
         set_unit false false
         release_unit
@@ -87,7 +90,9 @@ sysctl_read() {
         say exists
         say values "$key=$(cat "$proc")"
         if [ -e "$rec" ]; then say managed; fi
-        [ -e "$rec/shared" ] || [ "$(cat "$conf" 2> /dev/null)" = "$entry" ] || say in_effect false
+        if [ -e "$rec/shared" ] || keeps values || keeps "values.$key"; then continue; fi
+        # A refresh-only apply reads again with the values that it saves, and must get the same answer.
+        [ "$(cat "$conf" 2> /dev/null)" = "$entry" ] || { [ -n "$refreshing" ] && [ -e "$conf" ]; } || say in_effect false
     done
     say removal "the earlier values are restored"
 }
@@ -116,11 +121,15 @@ sysctl_apply() {
     sysctl_remove
 }
 
+is_set_by_others() {
+    { [ -e "$rec/shared" ] || keeps values || keeps "values.$key"; } && [ "$key=$(tr '\t' ' ' < "$proc")" != "$(cat "$conf" 2> /dev/null)" ]
+}
+
 sysctl_remove() {
     for entry in $dropped; do
         select_key "$entry"
+        if [ -e "$rec/earlier" ] && [ -f "$proc" ] && ! is_set_by_others; then set_parameter "$(cat "$rec/earlier")"; fi
         delete_file "$conf"
-        if [ -e "$rec/earlier" ] && [ -f "$proc" ]; then set_parameter "$(cat "$rec/earlier")"; fi
         close_record
     done
 }

@@ -17,18 +17,6 @@ has_entry() { [ -s "$rec/entry" ] && [ "$(entries /etc/fstab "$1")" = "$(cat "$r
 
 is_mounted() { [ -n "$(entries /proc/mounts 2)" ]; }
 is_local() { case $type in ext[234] | xfs | btrfs) ;; *) return 1 ;; esac; }
-drop_in() { echo "/etc/systemd/system/${1:-docker}.service.d/skep-mount-$id.conf"; }
-require_mount() { write_file "$(drop_in "$1")" "$(encode '[Unit]' "RequiresMountsFor=\"$(printf %s "$path" | sed 's/%/%%/g')\"")" 644; }
-# Succeeds if the mount is above, at or inside containerd's data directory.
-covers_containerd() {
-    [ "$init" = systemd ] || return 1
-    root=$(sed -n "s/^ *root *= *[\"']\(\/[^\"']*\).*/\1/p; /^ *\[/q" /etc/containerd/config.toml 2> /dev/null || :)
-    for each in /var/lib/containerd $root $(readlink -f "${root:-/var/lib/containerd}" || :); do
-        case $each/ in "$path"/*) return 0 ;; esac
-        case $path in "$each"/*) return 0 ;; esac
-    done
-    return 1
-}
 probe() { blkid -c /dev/null "$disk" 2> /dev/null | sed -n "s/.* $1=\"\\([^\"]*\\)\".*/\\1/p"; }
 
 # Sets disk, and blank if it may be formatted. Data need not have a signature, so the first MiB must be zero too.
@@ -76,8 +64,18 @@ mount_read() {
     is_mounted || [ -n "$(entries /etc/fstab 2)" ] || return 0
     say exists
     if ! is_mounted || ! has_entry 2 || { [ "$init" = systemd ] && [ ! -e "$(drop_in)" ]; }; then say in_effect false; fi
+    if [ -b "$disk" ] && ! keeps device; then
+        case $(cat "$rec/entry" 2> /dev/null) in "UUID=$(probe UUID) "*) ;; UUID=*) say another_disk ;; esac
+    fi
     if covers_containerd && [ ! -e "$(drop_in containerd)" ]; then say containerd_ignores; fi
-    if [ -e "$rec/existed" ]; then say removal "it stays mounted"; else say removal "it is unmounted, and its data stays"; fi
+    if [ -e "$rec/existed" ]; then
+        say removal "it stays mounted"
+    elif listed "$type" "tmpfs${nl}ramfs" && is_mounted && [ -n "$(ls -A "$path")" ]; then
+        say removal "it is unmounted, and its files are lost"
+        say loses
+    else
+        say removal "it is unmounted, and its data stays"
+    fi
 }
 
 unmount() {
@@ -136,13 +134,10 @@ mount_apply() {
         changed=yes
     fi
     if [ "$init" = systemd ]; then require_mount docker; fi
-    if covers_containerd; then
-        # This matters only at the next boot, so it is no reason to restart anything.
-        changed_before=$changed
-        require_mount containerd
-        changed=$changed_before
-    fi
+    hold_containerd
 }
+
+mount_order() { hold_containerd; }
 
 mount_remove() {
     [ -e "$rec" ] || return 0

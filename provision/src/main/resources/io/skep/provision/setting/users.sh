@@ -157,7 +157,7 @@ user_remove() {
             if has userdel; then userdel -f "$name"; else deluser "$name"; fi
         else
             for group in $(lines_of "$rec/added-groups"); do leave_group "$group"; done
-            if [ -e "$rec/shell" ]; then set_shell "$(cat "$rec/shell")"; fi
+            if [ -e "$rec/shell" ] && ! keeps shell; then set_shell "$(cat "$rec/shell")"; fi
         fi
     fi
     delete_file "$sudoers"

@@ -119,7 +119,7 @@ class ResticCheckTest {
     private static final class Swarm implements PlanContext {
         private final Map<Address, Entries> specs = new HashMap<>();
         private final Set<Address> created = new HashSet<>();
-        private final SettingReadings readings = new SettingReadings(Map.of(), new HashMap<>());
+        private final SettingReadings readings = new SettingReadings(Map.of(), new HashMap<>(), Map.of(), Set.of());
         private final ResticSurvey survey;
 
         Swarm(String manager, String worker, Format format, boolean isNew) {

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.provision.setting.ChangeSetting;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.data.RemoveLocalVolume;
 import io.skep.swarm.impact.ServiceImpact;
@@ -41,7 +42,9 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         /** The swarm's Raft data, certificate authority and join tokens. */
         SWARM,
         /** A provider's resource. skep cannot know what it holds or serves. */
-        PROVIDER_RESOURCE
+        PROVIDER_RESOURCE,
+        /** What others wrote to the file or memory file system of a host setting. */
+        CONTENT
     }
 
     public PermanentLoss {
@@ -81,6 +84,7 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
             case RemoveLocalVolume volume when !volume.erase() -> Optional.of(Kind.VOLUME);
             case RemoveContent content when content.address().is(Kinds.SECRET) -> Optional.of(Kind.SECRET);
             case DissolveSwarm _ -> Optional.of(Kind.SWARM);
+            case ChangeSetting setting when setting.losesContent() -> Optional.of(Kind.CONTENT);
             default -> Optional.empty();
         };
     }

@@ -101,12 +101,81 @@ class IgnoredSettingsTest {
             sh("echo edited >> /srv/managed");
             Files.delete(settings);
             assertThat(skep.succeed("apply", "-auto-approve"))
-                    .contains("the file stays, because", "changes made to its content on the host are lost");
+                    .contains(
+                            "the file stays, because",
+                            "changes made to its content on the host are lost",
+                            "Lost for good")
+                    .doesNotContain("edited");
             assertThat(sh(IGNORED)).isEqualTo(before);
             assertThat(sh("cd /srv; stat -c %a text; cat filled managed; test ! -e unused"))
                     .containsExactly("644", "first-tokenedited", "theirs");
         } finally {
             lab.removeAll();
         }
+    }
+
+    @Test
+    void content_that_an_earlier_release_ignored_is_neither_shown_nor_lost() throws Exception {
+        Example example = Example.fromText(HOST, "ignoring", root);
+        Skep skep = example.skep(Map.of("SKEP_VAR_token", "unused"));
+        try {
+            skep.succeed("apply", "-auto-approve");
+            checkFilesOfAnEarlierRelease(skep, example.directory().resolve("settings.hcl"));
+        } finally {
+            lab.removeAll();
+        }
+    }
+
+    /** Release 0.3.0 recorded neither what it wrote nor what was ignored, which adding the lifecycle later imitates. */
+    private void checkFilesOfAnEarlierRelease(Skep skep, Path settings) throws Exception {
+        String blocks = """
+                file "acme" { path = "/srv/acme"  content = ""  lifecycle { ignore_changes = [content] } }
+                file "over" { path = "/srv/over"  content = ""  lifecycle { ignore_changes = [content] } }
+                unit "app" { content = "[Service]\\nExecStart=/bin/sleep 999\\n"  lifecycle { ignore_changes = [content] } }
+                directory "e" { path = "/srv/e"  mode = "0750"  lifecycle { ignore_changes = [owner, mode] } }
+                sysctl "s" { values = { "net.ipv4.tcp_fin_timeout" = "31" }  lifecycle { ignore_changes = [values] } }
+                sysctl "t" { values = { "net.ipv4.tcp_syn_retries" = "4" } }
+                file "motd" { path = "/srv/motd"  content = "skep" }
+                """;
+        sh("mkdir /srv/e; echo original > /srv/over");
+        Files.writeString(settings, blocks.replaceAll("lifecycle \\{[^}]*}", ""));
+        skep.succeed("apply", "-auto-approve");
+        sh("""
+                rm /var/lib/skep/settings/*/*/written; touch -d '1 hour ago' /var/lib/skep/settings/*/*/claimed
+                for name in /srv/acme /srv/over /etc/systemd/system/app.service; do echo '# CANARY' >> $name; done
+                echo by hand > /srv/motd; chown nobody /srv/e; chmod 700 /srv/e; echo 45 > /proc/sys/net/ipv4/tcp_fin_timeout
+                """);
+
+        Files.delete(settings);
+        assertThat(skep.succeed("plan"))
+                .containsPattern("(?s)Lost for good.*file.acme.*unit.app")
+                .doesNotContain("CANARY");
+
+        Files.writeString(settings, blocks.replace("\"skep\"", "\"by hand\\n\""));
+        assertThat(skep.succeed("plan", "-detailed-exitcode"))
+                .contains("Ignored content is not recorded yet")
+                .doesNotContain("CANARY");
+        assertThat(skep.succeed("plan", "-destroy", "-target=file.acme"))
+                .contains("the file stays")
+                .doesNotContain("CANARY", "Lost for good");
+        sh("echo 5 > /proc/sys/net/ipv4/tcp_syn_retries");
+        assertThat(skep.succeed("apply", "-refresh-only", "-auto-approve"))
+                .contains("by hand")
+                .doesNotContain("CANARY");
+        assertThat(skep.succeed("plan")).contains("1 to change").doesNotContain("not recorded", "CANARY");
+        assertThat(skep.succeed("state", "pull")).doesNotContain("CANARY");
+
+        Files.delete(settings);
+        String removal = skep.succeed("plan", "-out=removal.plan");
+        assertThat(removal).doesNotContain("CANARY");
+        assertThat(removal.substring(removal.indexOf("Lost for good")))
+                .contains("file.motd")
+                .doesNotContain("file.acme", "unit.app");
+        assertThat(settings.resolveSibling("removal.plan")).content().doesNotContain("CANARY");
+        skep.succeed("apply", "removal.plan");
+        assertThat(sh("""
+                cd /srv; cat acme over /var/lib/skep/settings/file/*.earlier.*/over; tail -n 1 /etc/systemd/system/app.service
+                stat -c '%U %a' e; cat /proc/sys/net/ipv4/tcp_fin_timeout; test ! -e motd
+                """)).containsExactly("# CANARY", "# CANARY", "original", "# CANARY", "nobody 700", "45");
     }
 }

@@ -73,8 +73,65 @@ class MountOrderTest {
             skep.succeed("apply", "-auto-approve");
             assertThat(sh("find /etc/systemd -name 'skep-mount-*'; systemctl is-active docker containerd"))
                     .containsExactly("active", "active");
+
+            checkRootThatMovesOntoMount(skep, mounts);
         } finally {
             lab.removeAll();
         }
+    }
+
+    private void checkRootThatMovesOntoMount(Skep skep, Path settings) throws Exception {
+        Files.writeString(settings, """
+                mount "data" { path = "/data 1%"  device = "tmpfs"  type = "tmpfs" }
+                file "containerd" { path = "/etc/containerd/config.toml"  content = "root = '/data 1%/containerd'\\n" }
+                """);
+        skep.succeed("apply", "-auto-approve");
+        skep.succeed("plan", "-detailed-exitcode");
+        assertThat(sh("cat /etc/systemd/system/containerd.service.d/skep-mount-*"))
+                .contains("RequiresMountsFor=\"/data 1%%\"");
+
+        sh("touch '/data 1%/file'");
+        Files.delete(settings);
+        assertThat(skep.succeed("plan")).containsPattern("(?s)Lost for good.*mount.data");
+    }
+
+    @Test
+    void the_order_leaves_the_disks_alone_when_the_device_name_means_another() throws Exception {
+        Example example = Example.fromText("""
+                skep { name = "mountorder" }
+                host "a" { driver "lab" { system = "debian:trixie"  kernel = "own"  with_engine = false } }
+                package "mkfs" { names = ["e2fsprogs"] }
+                """, "mountorder", root);
+        Skep skep = example.skep(Map.of());
+        String mount = "mount \"disk\" { path = \"/var/lib/containerd\"  device = \"/srv/disk\"  options = \"%s\" }\n";
+        Path mounts = example.directory().resolve("mounts.hcl");
+        try {
+            skep.succeed("apply", "-auto-approve");
+            ssh(
+                    skep,
+                    "cd /srv; truncate -s 32M first second; mkfs.ext4 -q first; ln -s $(losetup -f --show first) disk");
+            Files.writeString(mounts, mount.formatted("defaults"));
+            skep.succeed("apply", "-auto-approve");
+            String disks = "grep containerd /etc/fstab /proc/mounts; sha256sum /srv/second";
+            String before = ssh(skep, disks);
+            ssh(
+                    skep,
+                    "rm /etc/systemd/system/containerd.service.d/*; ln -sf $(losetup -f --show /srv/second) /srv/disk");
+
+            assertThat(skep.succeed("apply", "-auto-approve")).contains("containerd_waits = false -> true");
+
+            assertThat(ssh(skep, disks)).contains("UUID=").isEqualTo(before);
+            assertThat(ssh(skep, "cat /etc/systemd/system/containerd.service.d/*"))
+                    .contains("RequiresMountsFor");
+            Files.writeString(mounts, mount.formatted("noatime"));
+            assertThat(skep.succeed("plan")).contains("Mount gets another disk", "Device will be formatted");
+        } finally {
+            lab.removeAll();
+        }
+    }
+
+    /** A host with its own kernel is not the container in which it runs. */
+    private static String ssh(Skep skep, String script) throws InterruptedException {
+        return skep.succeed("ssh", "a", "--", "sudo sh -ec '" + script + "'");
     }
 }

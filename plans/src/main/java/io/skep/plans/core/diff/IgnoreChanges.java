@@ -1,17 +1,25 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.IgnoredFields;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Implements {@code ignore_changes}: the ignored parts of an existing resource keep their observed values. */
 public final class IgnoreChanges {
@@ -58,6 +66,32 @@ public final class IgnoreChanges {
         return inputs.differ().differences(type.schema(), sent, Entries.NONE, observed).stream()
                 .filter(difference -> isIgnored(lifecycle, difference) && !difference.forcesReplacement())
                 .toList();
+    }
+
+    /** Returns what a lifecycle ignores, in the form of {@link IgnoredFields#fields}. */
+    public static List<String> fields(Lifecycle lifecycle) {
+        return lifecycle.ignoresAll()
+                ? List.of(IgnoredFields.ALL)
+                : lifecycle.ignoredPaths().stream()
+                        .map(path -> path.stream().map(IgnoreChanges::keyOf).collect(Collectors.joining(".")))
+                        .toList();
+    }
+
+    /** Returns what the refreshes for one plan are told. */
+    public static IgnoredFields forRefresh(Topology topology, State state, ResourceTypes types, boolean destroy) {
+        Predicate<Address> asks = address -> !Kinds.isFromProvider(address.kind())
+                && !Diffing.of(types.of(address)).keptBySteps().isEmpty();
+        TreeMap<Address, List<String>> fields = new TreeMap<>();
+        topology.resources().keySet().stream()
+                .filter(asks)
+                .forEach(address ->
+                        fields.put(address, fields(topology.directives().lifecycle(address))));
+        return new IgnoredFields(
+                fields,
+                state.resources().keySet().stream()
+                        .filter(address ->
+                                (destroy || !topology.resources().containsKey(address)) && asks.test(address))
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** Returns whether a stored secret was kept although its expression gives another value by now. */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param imports the import ID of each imported resource
  * @param conditions the conditions of the planned resources, resolved as far as possible
  * @param checks the topology's checks, resolved as far as possible
- * @param forecasts what the order rules expect the plan to cause besides its changes
+ * @param forecasts what the order rules expect the plan to cause besides its changes, and the ignored fields that the refresh was told
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,

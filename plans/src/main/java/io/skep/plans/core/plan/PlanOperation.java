@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Deciding.Decision;
@@ -146,7 +147,8 @@ public final class PlanOperation {
         State moved = MovedResources.of(topology, state, context.types()).state();
         Directives directives = usesTopology ? topology.directives() : Directives.NONE;
         SortedMap<Address, Resource> desired = usesTopology ? topology.resources() : new TreeMap<>();
-        return new Refresher(context).refresh(moved, desired, topology.name(), directives, options.refresh());
+        return new Refresher(context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()))
+                .refresh(moved, desired, topology.name(), directives, options.refresh());
     }
 
     private PlanResult plan(

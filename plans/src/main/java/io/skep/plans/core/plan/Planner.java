@@ -4,6 +4,7 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.Drift;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
@@ -177,7 +178,9 @@ public final class Planner {
                 importIds(inputs, selected),
                 conditions.evaluateConditions(selected),
                 conditions.evaluateChecks(),
-                rules.stream().map(rule -> rule.forecast(context)).reduce(Entries.NONE, Entries::overlaidWith));
+                rules.stream()
+                        .map(rule -> rule.forecast(context))
+                        .reduce(ignoredFields(topology, moves, inputs), Entries::overlaidWith));
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
@@ -212,7 +215,13 @@ public final class Planner {
         entries.addAll(refreshOnly ? stateUpdates.refreshEntries(drift) : stateUpdates.observedImportEntries());
         SortedMap<Address, String> imported = refreshOnly ? new TreeMap<>() : importIds(inputs, selected);
         PlanMetadata metadata = new PlanMetadata(
-                inputs.options().mode(), false, entries, imported, new TreeMap<>(), List.of(), Entries.NONE);
+                inputs.options().mode(),
+                false,
+                entries,
+                imported,
+                new TreeMap<>(),
+                List.of(),
+                ignoredFields(topology, moves, inputs));
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
         List<Change> noOps =
@@ -235,6 +244,15 @@ public final class Planner {
                 topology.variables(),
                 diagnostics.list(),
                 metadata);
+    }
+
+    private static Entries ignoredFields(Topology topology, MovedResources moves, PlanInputs inputs) {
+        return IgnoreChanges.forRefresh(
+                        topology,
+                        moves.state(),
+                        inputs.types(),
+                        inputs.options().isDestroy())
+                .toStored();
     }
 
     private static SortedMap<Address, String> importIds(PlanInputs inputs, SortedSet<Address> selected) {

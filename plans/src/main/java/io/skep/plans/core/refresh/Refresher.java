@@ -8,6 +8,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.DependencyOrder;
+import io.skep.plans.core.model.IgnoredFields;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
  */
 public final class Refresher {
     private final OperationContext context;
+    private final IgnoredFields ignored;
 
     /**
      * The observations and outputs that one refresh collected.
@@ -73,7 +75,12 @@ public final class Refresher {
     }
 
     public Refresher(OperationContext context) {
+        this(context, IgnoredFields.UNKNOWN);
+    }
+
+    public Refresher(OperationContext context, IgnoredFields ignored) {
         this.context = context;
+        this.ignored = ignored;
     }
 
     /**
@@ -143,6 +150,7 @@ public final class Refresher {
             view.cache()
                     .put(new RefreshTarget.Lookup(
                             dependencies, address -> target(address, Optional.ofNullable(desired.get(address)))));
+            view.cache().put(ignored);
             List<Address> order = DependencyOrder.of(dependencies).order();
             if (context.parallelism() == 1) {
                 readSequentially(order);

@@ -272,6 +272,7 @@ public final class ImpactView {
                     ofKind.size() == 1 ? "the machine and its disks" : ofKind.size() + " machines and their disks";
                 case LOCAL_VOLUMES -> "any data in these local volumes on those machines";
                 case VOLUME -> "the data";
+                case CONTENT -> "any content that skep did not write";
                 case SECRET -> "the value, unless you have a copy";
                 case SWARM -> "its Raft data, certificate authority and join tokens";
                 case PROVIDER_RESOURCE ->

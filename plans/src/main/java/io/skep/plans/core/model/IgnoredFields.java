@@ -1,0 +1,65 @@
+package io.skep.plans.core.model;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What the topology ignores in the resources whose steps leave fields alone. A refresh leaves it in its cache, so that a type
+ * need not read what belongs to others. The plan stores it, because the apply must read the same.
+ *
+ * @param fields the ignored fields, such as {@code mode} or {@code values.KEY}, of each such resource that the topology declares
+ * @param removed those in the state that the topology no longer declares, or all of them in a destroy
+ */
+public record IgnoredFields(SortedMap<Address, List<String>> fields, SortedSet<Address> removed) {
+
+    /** Stands for every field. */
+    public static final String ALL = "*";
+
+    /** For a refresh without a topology. */
+    public static final IgnoredFields UNKNOWN = new IgnoredFields(new TreeMap<>(), new TreeSet<>());
+
+    private static final String FIELDS = "ignored_fields";
+    private static final String REMOVED = "ignored_fields_of_removed";
+
+    public IgnoredFields {
+        fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+        removed = Collections.unmodifiableSortedSet(new TreeSet<>(removed));
+    }
+
+    /** Returns the entries that a plan stores among its forecasts. */
+    public Entries toStored() {
+        TreeMap<String, Value> byAddress = new TreeMap<>();
+        fields.forEach((address, names) -> byAddress.put(address.toString(), Values.texts(names)));
+        return equals(UNKNOWN)
+                ? Entries.NONE
+                : Entries.NONE
+                        .with(FIELDS, new Entries(byAddress))
+                        .with(
+                                REMOVED,
+                                Values.texts(
+                                        removed.stream().map(Address::toString).toList()));
+    }
+
+    /** Reads a plan's forecasts. Those of release 0.3.0 give {@link #UNKNOWN}, which reads as that release did. */
+    public static IgnoredFields fromStored(Entries forecasts) {
+        TreeMap<Address, List<String>> fields = new TreeMap<>();
+        Values.entriesOf(forecasts, FIELDS)
+                .entries()
+                .forEach((address, names) -> fields.put(
+                        Address.parse(address), OpaqueValues.texts(names).toList()));
+        return new IgnoredFields(
+                fields,
+                new TreeSet<>(OpaqueValues.texts(forecasts.get(REMOVED))
+                        .map(Address::parse)
+                        .toList()));
+    }
+}

@@ -1,0 +1,59 @@
+package io.skep.provision.setting;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.IgnoredFields;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What {@code ignore_changes} names in one setting. The state records it in an output, because a removal must leave those fields
+ * alone although the block is gone by then.
+ *
+ * @param declared whether the topology is known to declare the setting
+ * @param removed whether the topology is known to remove it
+ */
+record KeptFields(List<String> names, boolean declared, boolean removed) {
+
+    static final String OUTPUT = "ignored";
+
+    static KeptFields of(ReadContext context, RefreshTarget target) {
+        IgnoredFields ignored = context.cache().get(IgnoredFields.class).orElse(IgnoredFields.UNKNOWN);
+        return new KeptFields(
+                ignored.fields().getOrDefault(target.address(), in(target.outputs())),
+                ignored.fields().containsKey(target.address()),
+                ignored.removed().contains(target.address()));
+    }
+
+    /** A refresh-only plan has no desired specs, like a destroy, but removes nothing. */
+    boolean isRefreshOnly(RefreshTarget target) {
+        return target.desired().isEmpty() && declared && !removed;
+    }
+
+    static List<String> in(Entries outputs) {
+        return OpaqueValues.texts(outputs.get(OUTPUT)).toList();
+    }
+
+    /** Outputs are merged, so one that the state has is emptied instead of left out. */
+    static Entries record(Entries outputs, List<String> names, Entries stored) {
+        return names.isEmpty() && in(stored).isEmpty() ? outputs : outputs.with(OUTPUT, Values.texts(names));
+    }
+
+    /** Spells out {@code all} for the scripts. */
+    static List<String> expand(SettingKind kind, List<String> names) {
+        return names.contains(IgnoredFields.ALL)
+                ? Stream.concat(
+                                Stream.of(SettingKind.IN_EFFECT, "repository"),
+                                kind.schema().attributes().stream().map(Attribute::name))
+                        .toList()
+                : names;
+    }
+
+    static boolean hasContent(List<String> names) {
+        return names.contains(IgnoredFields.ALL) || names.contains(SettingKind.CONTENT);
+    }
+}
