@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -186,15 +187,15 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                 .resolve(entries, resources, ofAllProfiles);
     }
 
-    /** Only its label tells the stack of an object that is no longer declared. */
+    /** Goes by the object's label, which has the stack's name in Docker. */
     @Override
     public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
         return Values.textOf(Values.entriesOf(spec, "labels"), StackNames.NAMESPACE_LABEL)
                 .flatMap(namespace -> {
                     if (!(block.name() instanceof Value.Nothing)) {
                         return Optional.of(block.address())
-                                .filter(_ -> OpaqueValues.containsUnknown(block.name())
-                                        || block.name().equals(Values.text(namespace)));
+                                .filter(_ -> Values.revealed(block.name()) instanceof Value.Text(String name)
+                                        && namespace.matches(Pattern.quote(name).replace("*", "\\E.*\\Q")));
                     }
                     Address stack = block.address().block().withModule(resource.module());
                     String prefix = ObjectNames.dockerName(stack) + "-";

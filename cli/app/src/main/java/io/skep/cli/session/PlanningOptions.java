@@ -3,7 +3,7 @@ package io.skep.cli.session;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.PlanOptions.Mode;
-import io.skep.plans.core.plan.PendingReplacements;
+import io.skep.plans.core.plan.PendingOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -120,20 +120,24 @@ public final class PlanningOptions {
      * @param nonSensitive the variables whose values may be shown; the user must fill in the others
      */
     public String toArguments(Set<String> nonSensitive) {
-        return joinQuoted(arguments(nonSensitive, replaces));
+        return joinQuoted(arguments(nonSensitive, targets, excludes, replaces));
     }
 
     /** Returns the arguments that resume an apply, not quoted or joined. */
     public List<String> toResume(Plan plan, ApplyResult result) {
+        PendingOptions pending = new PendingOptions(plan, result.state(), result.completed());
         return arguments(
                 plan.variables().keySet(),
-                new PendingReplacements(plan, result.state(), result.completed()).among(replaces));
+                pending.targets(),
+                plan.metadata().selection().excludes(),
+                pending.replacements(replaces));
     }
 
-    private List<String> arguments(Set<String> nonSensitive, List<String> toReplace) {
+    private List<String> arguments(
+            Set<String> nonSensitive, List<String> toTarget, List<String> toExclude, List<String> toReplace) {
         List<String> args = new ArrayList<>();
-        targets.forEach(address -> args.add("-target=" + address));
-        excludes.forEach(address -> args.add("-exclude=" + address));
+        toTarget.forEach(address -> args.add("-target=" + address));
+        toExclude.forEach(address -> args.add("-exclude=" + address));
         toReplace.forEach(address -> args.add("-replace=" + address));
         if (refreshOnly) {
             args.add("-refresh-only");

@@ -50,7 +50,8 @@ public final class SandboxTopologyAdapter {
                         new TreeMap<>(),
                         directives.checks(),
                         directives.outputPreconditions(),
-                        directives.blocks()));
+                        directives.blocks(),
+                        directives.generators()));
     }
 
     private Resource prepareResource(Resource resource) {

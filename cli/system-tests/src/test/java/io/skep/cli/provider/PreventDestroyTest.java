@@ -136,6 +136,125 @@ class PreventDestroyTest {
         project.write(object("for_each = { x = true }", flag)).assertNoChanges();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            for_each = var.dbs   ; try(var.dbs[each.key].protect, false)
+            for_each = var.dbs   ; var.dbs[each.key].protect
+            for_each = local.dbs ; contains(keys(var.dbs), each.key)
+            for_each = var.dbs   ; lookup(local.flags, each.key, false)
+            for_each = toset(keys(var.dbs)) ; can(local.dbs[each.key])
+            count = length(var.dbs) ; count.index < length(var.dbs)
+            """)
+    void a_value_that_the_dropped_key_was_looked_up_in_is_not_trusted(String repetition, String flag)
+            throws IOException {
+        String key = repetition.startsWith("count") ? "count.index" : "each.key";
+        project.write("flag/main.hcl", "variable \"safe\" {}\n" + object("lifecycle { prevent_destroy = var.safe }"))
+                .write(
+                        "map/main.hcl",
+                        "variable \"dbs\" {}\nvariable \"key\" {}\n"
+                                + object(
+                                        "lifecycle { prevent_destroy = can(var.dbs[var.key]) || can(keys(var.dbs)[var.key]) }"));
+        String topology = block("variable \"dbs\"", "default = { x = { protect = true }, y = { protect = true } }")
+                + block("locals", "dbs = var.dbs", "flags = { for k, v in local.dbs : k => v.protect }")
+                + object(repetition, "lifecycle { prevent_destroy = " + flag + " }")
+                + block("module \"flag\"", "source = \"./flag\"", repetition, "safe = " + flag)
+                + block("module \"map\"", "source = \"./map\"", repetition, "dbs = var.dbs", "key = " + key);
+        project.write(topology).apply();
+
+        assertThat(refused(topology.replace(", y = { protect = true }", "")))
+                .contains(
+                        "Unknown prevent_destroy",
+                        "would destroy fake_object.a[",
+                        "would destroy module.flag[",
+                        "would destroy module.map[");
+    }
+
+    @Test
+    void a_list_of_protected_keys_decides_for_a_dropped_one() throws IOException {
+        String topology = "variable \"safe\" { default = { x = true, y = false } }\n"
+                + object("for_each = toset(KEYS)", "lifecycle { prevent_destroy = var.safe[each.key] }");
+        project.write(topology.replace("KEYS", "[\"x\", \"y\"]")).apply();
+
+        project.write(topology.replace("KEYS", "[\"x\"]")).apply();
+
+        String none = topology.replace("KEYS", "[]");
+        assertThat(refused(none)).contains(REFUSED);
+        assertThat(refused(none.replace("x = true, ", ""))).contains("Unknown prevent_destroy", "fake_object.a[\"x\"]");
+    }
+
+    private void applyStacks(String stacks, boolean recorded) throws IOException {
+        project.write("compose.yaml", "services: { db: { image: 'db:1' } }").write(MANAGER + stacks);
+        if (recorded) {
+            project.apply();
+        } else {
+            project.applyWithoutOwners();
+        }
+        project.assertNoChanges();
+    }
+
+    private static String stack(String label, String... lines) {
+        return block("stack \"" + label + "\"", "compose = \"compose.yaml\"", String.join("\n", lines));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name = "one" | name = "two" | true
+            name = "one" | name = "two" | false
+            ''           | name = "two" | true
+            ''           | name = "two" | false
+            name = "one" | ''           | true
+            name = "one" | ''           | false
+            """)
+    void a_stack_is_protected_when_its_name_changes(String before, String after, boolean recorded) throws IOException {
+        applyStacks(stack("s", before, PROTECTED), recorded);
+        String renamed = MANAGER + stack("s", after, PROTECTED);
+
+        assertThat(refused(renamed)).contains(REFUSED);
+        project.run(recorded ? 1 : 0, "apply", "-auto-approve", "-target=stack.s");
+        assertThat(refused(renamed)).contains(REFUSED);
+        project.write(renamed.replace("true", "false")).apply();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name = "tenant-${each.key}" | preview  | false
+            name = "tenant-${each.key}" | tenant-x | true
+            name = each.key             | preview  | true
+            ''                          | tenant-x | true
+            """)
+    void a_stack_protects_its_own_instances_only(String name, String other, boolean recorded) throws IOException {
+        String tenants = stack("tenant", "for_each = toset([\"a\", \"b\"])", name, PROTECTED);
+        applyStacks(tenants + stack(other), recorded);
+
+        assertThat(refused(MANAGER + tenants.replace(", \"b\"", "")))
+                .containsOnlyOnce(REFUSED)
+                .contains("b_db");
+        project.write(MANAGER + tenants).apply();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                       | true
+            ''                       | false
+            name = "n-${each.key}"   | true
+            name = "n-${each.key}"   | false
+            name = upper(each.value) | false
+            """)
+    void excluding_a_stack_spares_the_instances_that_it_dropped(String name, boolean recorded) throws IOException {
+        String stacks = stack("shop", "for_each = toset([\"a\", \"b\"])", name);
+        applyStacks(stacks, recorded);
+        project.write(MANAGER + stacks.replace(", \"b\"", ""));
+
+        project.run(0, "plan", "-detailed-exitcode", "-exclude=stack.shop");
+        if (recorded) {
+            project.run(0, "plan", "-detailed-exitcode", "-exclude=stack.shop[\"b\"]");
+            assertThat(project.apply("-target=stack.shop"))
+                    .contains("b_db will be destroyed")
+                    .doesNotContain("declared_by");
+            project.assertNoChanges();
+        }
+    }
+
     @Test
     void a_move_keeps_an_instance_unless_its_destination_is_not_declared() throws IOException {
         project.write(object("count = 1", PROTECTED)).apply();

@@ -6,7 +6,11 @@ import io.skep.cli.Main;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.terminal.Terminal;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.text.value.Value;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,6 +52,18 @@ final class ProviderProject {
                 0,
                 Stream.concat(Stream.of("apply", "-auto-approve"), Stream.of(flags))
                         .toArray(String[]::new));
+    }
+
+    /** Applies the topology as release 0.3.0 did, whose state does not say which block declared a resource. */
+    void applyWithoutOwners() {
+        run(0, "plan", "-out=old.plan");
+        Path file = directory.resolve("old.plan");
+        Plan plan = PlanFile.read(file, components.types());
+        plan.desired()
+                .replaceAll((_, resource) ->
+                        resource.withSpec(resource.spec().with(ResourceState.DECLARED_BY, Value.NOTHING)));
+        PlanFile.write(file, plan, components.types());
+        apply("old.plan");
     }
 
     void assertNoChanges() {

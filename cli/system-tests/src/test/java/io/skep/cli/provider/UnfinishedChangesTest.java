@@ -121,6 +121,73 @@ class UnfinishedChangesTest {
                 .doesNotContain("a[0]", "fake_object.b", "*");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_advice_keeps_a_triggered_replacement(boolean createFirst) throws IOException {
+        String topology = object("t", "t-old")
+                + object("mid", "mid-old", "value = fake_object.t.id")
+                + object(
+                        "key",
+                        "key",
+                        "depends_on = [fake_object.mid]",
+                        "lifecycle {",
+                        "create_before_destroy = " + createFirst,
+                        "replace_triggered_by = [fake_object.t]",
+                        "}");
+        project.write(topology).apply();
+        provider.reject("mid-new");
+        project.write(topology.replace("old", "new"));
+
+        assertThat(advice(failedApply())).contains("-replace=fake_object.key");
+        assertThat(provider.changes()).containsOnlyOnce("create key").doesNotContain("destroy key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-target=fake_object.a", "-exclude=fake_object.b"})
+    void the_advice_keeps_to_what_a_saved_plan_selected(String option) throws IOException {
+        provider.reject("a");
+        project.write(object("a", "a") + object("b", "b")).run(0, "plan", "-out=next.plan", option);
+
+        assertThat(advice(failedApply("next.plan"))).contains(option);
+    }
+
+    @Test
+    void the_advice_names_no_target_that_is_gone() throws IOException {
+        project.write(object("a", "a") + object("b", "b") + object("c", "c")).apply();
+        provider.reject("new");
+        project.write(object("b", "new") + object("c", "c"));
+
+        assertThat(advice(failedApply("-target=fake_object.a", "-target=fake_object.b")))
+                .contains("-target=fake_object.b")
+                .doesNotContain("fake_object.a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", TAG = \"first\""})
+    void an_ignored_entry_of_an_unknown_map_costs_no_other_entry(String tag) throws IOException {
+        String topology = """
+                host "m" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                service "web" {
+                  image = "web:1"
+                  env   = jsondecode(jsonencode({ A = fake_object.a.id, B = "b"%s }))
+                  lifecycle { ignore_changes = [env["TAG"], env["OTHER"]] }
+                }
+                """;
+        project.write(object("a", "old") + topology.formatted(tag)).apply();
+
+        project.write(object("a", "new") + topology.formatted(", TAG = \"second\""))
+                .apply();
+
+        String stored = project.run(0, "state", "show", "service.web");
+        assertThat(stored).contains("id2", "\"b\"").doesNotContain("second");
+        assertThat(stored.contains("first")).isEqualTo(!tag.isEmpty());
+        project.assertNoChanges();
+    }
+
     @Test
     void the_advice_does_not_erase_a_volume_twice() throws IOException {
         String topology = """

@@ -55,7 +55,7 @@ final class ProtectionScenarios {
             """.formatted(shape.setting("chain"), shape.setting("page"));
     }
 
-    /** Returns the blocks that the settings {@code chain}, {@code page}, {@code kept}, {@code instances} and {@code guard} stand for. */
+    /** Returns the blocks that the settings {@code chain}, {@code page}, {@code kept}, {@code instances}, {@code lookup} and {@code guard} stand for. */
     static String render(TopologyShape shape) {
         String chain = shape.setting("chain").isEmpty() ? "" : chain(shape);
         if (shape.setting("kept").isEmpty()) {
@@ -65,9 +65,15 @@ final class ProtectionScenarios {
         String repetition = instances.matches("\\d")
                 ? "count = " + instances
                 : instances.equals("-") ? "" : "for_each = toset(split(\"\", \"" + instances + "\"))";
+        String guard = shape.setting("guard");
+        if (repetition.startsWith("for_each") && shape.setting("lookup").equals("true")) {
+            chain += "locals { kept = %s }\n".formatted(repetition.substring("for_each = ".length()));
+            repetition = "for_each = local.kept";
+            guard = guard.replace("true", "contains(local.kept, each.key)");
+        }
         return chain
                 + "%s\n%s\nlifecycle { prevent_destroy = %s }\n}\n"
-                        .formatted(KEPT.get(shape.setting("kept")), repetition, shape.setting("guard"));
+                        .formatted(KEPT.get(shape.setting("kept")), repetition, guard);
     }
 
     /** Returns the scenario for a seed, which is deterministic. */
@@ -75,7 +81,8 @@ final class ProtectionScenarios {
         SplittableRandom random = new SplittableRandom(seed);
         TopologyShape shape = INITIAL_SHAPE
                 .with("kept", pick(random, List.copyOf(KEPT.keySet())))
-                .with("instances", pick(random, INSTANCES));
+                .with("instances", pick(random, INSTANCES))
+                .with("lookup", Boolean.toString(seed % 2 == 0));
         List<Operation> operations = new ArrayList<>(List.of(Operation.apply(shape)));
         for (int edit = 2; edit <= 4; edit++) {
             String next = Integer.toString(edit);

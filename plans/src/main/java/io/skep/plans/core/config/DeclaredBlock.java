@@ -19,7 +19,7 @@ import java.util.function.Function;
  * {@code for_each} has dropped its instance.
  *
  * @param address one instance of the block. Where a key is missing, at any level, it stands for every instance.
- * @param name the value of its {@code name} attribute, if its resources are named after that
+ * @param name the value of its {@code name} attribute, if its resources are named after that. {@code *} matches any text.
  * @param preventDestroy the value of {@code prevent_destroy}. It may depend on {@link #keyOf} values.
  * @param location the source location of its {@code lifecycle} block
  */
@@ -61,9 +61,17 @@ public record DeclaredBlock(Address address, BlockType type, Value name, Value p
 
     /** Returns the instance of this block that declared a resource, if one did. */
     public Optional<Address> instanceOf(Address resource, Entries spec) {
-        return type.instanceOf(this, resource.withoutDeposedSuffix(), spec)
-                .filter(instance -> instance.name().equals(address.name())
-                        && (address.key().isEmpty() || address.unquotedKey().equals(instance.unquotedKey()))
-                        && address.block().includes(instance));
+        return type.instanceOf(this, resource.withoutDeposedSuffix(), spec).filter(this::covers);
+    }
+
+    /** Returns whether this stands for a block instance. */
+    public boolean covers(Address instance) {
+        return instance.name().equals(address.name())
+                && (address.key().isEmpty() || address.unquotedKey().equals(instance.unquotedKey()))
+                && address.block().includes(instance);
+    }
+
+    public DeclaredBlock withName(Value other) {
+        return new DeclaredBlock(address, type, other, preventDestroy, location);
     }
 }

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param outputPreconditions the preconditions of outputs, each named after its output
  * @param imports the imports by target address
  * @param blocks the blocks that set {@code prevent_destroy} or generate resources. A resource belongs to the first that claims it.
+ * @param generators for each generated resource, the block instance that declares it
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -25,7 +26,8 @@ public record Directives(
         SortedMap<Address, Import> imports,
         List<Check> checks,
         List<Check> outputPreconditions,
-        List<DeclaredBlock> blocks) {
+        List<DeclaredBlock> blocks,
+        SortedMap<Address, Address> generators) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -39,6 +41,7 @@ public record Directives(
         checks = List.copyOf(checks);
         outputPreconditions = List.copyOf(outputPreconditions);
         blocks = List.copyOf(blocks);
+        generators = Collections.unmodifiableSortedMap(new TreeMap<>(generators));
     }
 
     /** Creates directives that protect only the resources that have a lifecycle. */
@@ -49,7 +52,7 @@ public record Directives(
             SortedMap<Address, Import> imports,
             List<Check> checks,
             List<Check> outputPreconditions) {
-        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of());
+        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of(), new TreeMap<>());
     }
 
     /**
@@ -91,11 +94,12 @@ public record Directives(
                 new TreeMap<>(Map.of(address, onlyImport)),
                 checks,
                 outputPreconditions,
-                blocks);
+                blocks,
+                generators);
     }
 
     /** Returns a copy with other lifecycles. */
     public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
-        return new Directives(others, moves, removals, imports, checks, outputPreconditions, blocks);
+        return new Directives(others, moves, removals, imports, checks, outputPreconditions, blocks, generators);
     }
 }

@@ -3,6 +3,7 @@ package io.skep.plans.core.diff;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
@@ -45,7 +46,8 @@ public final class Differ {
     public List<Difference> differences(Schema schema, Entries desired, Entries stored, Entries observed) {
         List<Difference> differences = new ArrayList<>();
         diffAttributes("", schema, new ComparedValues(desired, stored, observed), false, differences);
-        differences.removeIf(difference -> difference.path().equals(ClearSecrets.ATTRIBUTE));
+        differences.removeIf(difference -> difference.path().equals(ClearSecrets.ATTRIBUTE)
+                || difference.path().equals(ResourceState.DECLARED_BY));
         return differences;
     }
 

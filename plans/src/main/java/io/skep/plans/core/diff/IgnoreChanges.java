@@ -6,6 +6,7 @@ import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.IgnoredFields;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.State;
@@ -137,6 +138,7 @@ public final class IgnoreChanges {
         TreeSet<String> keys = new TreeSet<>(desired.entries().keySet());
         keys.addAll(stored.entries().keySet());
         keys.remove(ClearSecrets.ATTRIBUTE);
+        keys.remove(ResourceState.DECLARED_BY);
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 
@@ -159,14 +161,30 @@ public final class IgnoreChanges {
             // A map that is sensitive as a whole has no parts, and is compared as a whole.
             return desired;
         }
+        Value whole = desired.get(key);
+        String part = keyOf(path.get(1));
+        Entries arguments = Entries.NONE.with("value", whole).with("key", new Value.Text(part));
         Entries inner = keepCurrentValue(
                 differ,
-                Differ.asEntries(desired.get(key)),
+                whole instanceof Value.Later
+                        ? Entries.NONE.with(part, later("try(value[key], null)", arguments))
+                        : Differ.asEntries(whole),
                 Differ.asEntries(stored.get(key)),
                 Differ.asEntries(observed.get(key)),
                 path.subList(1, path.size()));
+        if (whole instanceof Value.Later) {
+            return desired.with(
+                    key,
+                    later(
+                            "merge({ for k, v in merge({}, value) : k => v if k != key }, kept)",
+                            arguments.with("kept", inner)));
+        }
         boolean absent = inner.entries().isEmpty() && desired.get(key) instanceof Value.Nothing;
         return absent ? desired : desired.with(key, inner);
+    }
+
+    private static Value later(String expression, Entries arguments) {
+        return new Value.Later(new Value.Source(expression, arguments), OpaqueValues.origins(List.of(arguments)));
     }
 
     /** Returns the key of a path segment: {@code labels} for {@code .labels}, {@code size} for {@code ["size"]}. */

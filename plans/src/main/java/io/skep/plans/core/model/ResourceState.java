@@ -26,6 +26,9 @@ public record ResourceState(
         @JsonProperty("needs") SortedSet<Address> dependencies,
         @JsonProperty("progress") ResourceStatus status,
         @JsonProperty("since") long pendingSerial) {
+    /** The attribute of a stored spec that names the block which generated the resource. It is never a difference. */
+    public static final String DECLARED_BY = "declared_by";
+
     public ResourceState {
         dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }

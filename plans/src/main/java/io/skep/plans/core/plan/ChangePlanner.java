@@ -419,8 +419,9 @@ final class ChangePlanner {
         if (address.isDeposed()) {
             return planDeposed(address, stored);
         }
-        String deleteReason =
-                inputs.options().isDestroy() ? "all resources are being destroyed" : "it is no longer in the topology";
+        String deleteReason = !inputs.options().isDestroy()
+                ? "it is no longer in the topology"
+                : inputs.options().isPartial() ? "it is selected for destruction" : "all resources are being destroyed";
         return switch (inputs.observed(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
             case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);

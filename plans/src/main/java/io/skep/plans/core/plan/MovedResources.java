@@ -11,6 +11,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.state.UnfinishedReplacements;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
@@ -46,8 +47,19 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         entries.forEach(entry -> restored.apply(state.serial(), entry));
         MovedResources moved =
                 new MoveResolver(topology, entries.isEmpty() ? state : restored.build(), types).resolve();
+        List<Diagnostic> diagnostics = new ArrayList<>(moved.diagnostics());
+        for (JournalEntry entry : entries) {
+            if (entry instanceof JournalEntry.Moved(var _, Address to)
+                    && !topology.directives().lifecycle(to).triggers().isEmpty()) {
+                diagnostics.add(Diagnostic.warning(
+                                "Replacement was interrupted",
+                                "The last apply ended before it replaced " + to
+                                        + ", and replace_triggered_by does not fire twice.")
+                        .withHint("If this plan does not replace it, add " + Command.quote("-replace=" + to) + "."));
+            }
+        }
         entries.addAll(moved.entries());
-        return new MovedResources(moved.state(), entries, moved.diagnostics());
+        return new MovedResources(moved.state(), entries, diagnostics);
     }
 
     private static final class MoveResolver {

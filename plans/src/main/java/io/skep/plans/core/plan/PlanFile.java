@@ -14,17 +14,28 @@ import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes saved plans. A saved plan is one self-contained JSON file that only its owner can read. It contains
  * no secrets, timestamps or machine-specific paths, so the same plan always produces the same bytes.
  */
 public final class PlanFile {
-    private static final List<FormatMigration> MIGRATIONS = List.of(new PlanMigrationV1(), new PlanMigrationV2());
+    private static final List<FormatMigration> MIGRATIONS =
+            List.of(new PlanMigrationV1(), new PlanMigrationV2(), PlanFile::addSelection);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
     private PlanFile() {}
+
+    /** Migrates a plan from format 3, which did not hold its {@code -target} and {@code -exclude} options. */
+    private static void addSelection(ObjectNode plan) {
+        if (plan.path("terms") instanceof ObjectNode metadata) {
+            ObjectNode selection = metadata.putObject("selection");
+            selection.putObject("targets");
+            selection.putArray("excludes");
+        }
+    }
 
     /** Saves a plan without encryption. */
     public static void write(Path file, Plan plan, ResourceTypes types) {

@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -29,17 +30,34 @@ public record PlanMetadata(
         @JsonProperty("imported") SortedMap<Address, String> imports,
         SortedMap<Address, Conditions> conditions,
         List<Check> checks,
-        Entries forecasts) {
+        Entries forecasts,
+        Selection selection) {
 
     /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE = new PlanMetadata(
-            PlanOptions.Mode.NORMAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of(), Entries.NONE);
+            PlanOptions.Mode.NORMAL,
+            false,
+            List.of(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            List.of(),
+            Entries.NONE,
+            Selection.ALL);
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);
         imports = Collections.unmodifiableSortedMap(new TreeMap<>(imports));
         conditions = Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
         checks = List.copyOf(checks);
+    }
+
+    /**
+     * The {@code -target} and {@code -exclude} options of a plan, which the advice after a failed apply repeats.
+     *
+     * @param targets what each pattern matched
+     */
+    public record Selection(SortedMap<String, SortedSet<Address>> targets, List<String> excludes) {
+        public static final Selection ALL = new Selection(new TreeMap<>(), List.of());
     }
 
     /** The preconditions and postconditions of a resource. */

@@ -122,9 +122,10 @@ public final class Planner {
             changePlanner.plan(dependencyOrder.order());
         }
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
-        SortedSet<Address> selected = TargetSelection.select(inputs, changePlanner.changes(), diagnostics);
+        BlockOwners owners = new BlockOwners(inputs);
+        SortedSet<Address> selected = TargetSelection.select(inputs, owners, changePlanner.changes(), diagnostics);
         filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
-        new PreventDestroy(inputs, changePlanner.changes(), changePlanner::stableOutputs)
+        new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs)
                 .check(selected)
                 .forEach(diagnostics::add);
         selected.stream()
@@ -155,6 +156,7 @@ public final class Planner {
             Diagnostics diagnostics,
             SortedMap<Address, List<Diagnostic>> failedConditions) {
         PlanOptions options = inputs.options();
+        BlockOwners owners = new BlockOwners(inputs);
         SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
         DefaultPlanContext context = new DefaultPlanContext(
                 inputs, changePlanner.specs(), selectedChanges, surveys, changePlanner.decisions());
@@ -180,7 +182,8 @@ public final class Planner {
                 conditions.evaluateChecks(),
                 rules.stream()
                         .map(rule -> rule.forecast(context))
-                        .reduce(ignoredFields(topology, moves, inputs), Entries::overlaidWith));
+                        .reduce(ignoredFields(topology, moves, inputs), Entries::overlaidWith),
+                selection(inputs, owners));
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
@@ -189,7 +192,7 @@ public final class Planner {
                 topology.digest(),
                 inputs.state().lineage(),
                 inputs.state().serial(),
-                filterIfPartial(inputs.desired(), selected, options),
+                owners.marked(filterIfPartial(inputs.desired(), selected, options)),
                 Drift.detect(inputs, selected),
                 List.copyOf(selectedChanges.values()),
                 steps,
@@ -221,7 +224,8 @@ public final class Planner {
                 imported,
                 new TreeMap<>(),
                 List.of(),
-                ignoredFields(topology, moves, inputs));
+                ignoredFields(topology, moves, inputs),
+                PlanMetadata.Selection.ALL);
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
         List<Change> noOps =
@@ -253,6 +257,15 @@ public final class Planner {
                         inputs.types(),
                         inputs.options().isDestroy())
                 .toStored();
+    }
+
+    private static PlanMetadata.Selection selection(PlanInputs inputs, BlockOwners owners) {
+        SortedMap<String, SortedSet<Address>> targets = new TreeMap<>();
+        inputs.options()
+                .targets()
+                .forEach(target -> targets.put(
+                        target, TargetSelection.match(inputs, owners, List.of(target), "target", new Diagnostics())));
+        return new PlanMetadata.Selection(targets, inputs.options().excludes());
     }
 
     private static SortedMap<Address, String> importIds(PlanInputs inputs, SortedSet<Address> selected) {

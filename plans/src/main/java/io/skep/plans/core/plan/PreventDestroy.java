@@ -5,11 +5,9 @@ import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -25,7 +23,8 @@ import java.util.function.Function;
  * @param changes the changes of all resources, selected or not
  * @param outputs the outputs that the plan knows
  */
-record PreventDestroy(PlanInputs inputs, SortedMap<Address, Change> changes, Function<Address, Entries> outputs) {
+record PreventDestroy(
+        PlanInputs inputs, BlockOwners owners, SortedMap<Address, Change> changes, Function<Address, Entries> outputs) {
 
     /** Returns an error for each selected resource that the plan must not destroy. */
     List<Diagnostic> check(SortedSet<Address> selected) {
@@ -38,18 +37,28 @@ record PreventDestroy(PlanInputs inputs, SortedMap<Address, Change> changes, Fun
 
     private Optional<Diagnostic> check(Address address, SortedSet<Address> selected) {
         Lifecycle own = inputs.directives().lifecycle(address);
-        return refusal(address, address, own.preventDestroy(), own.location()).or(() -> {
-            Entries spec = inputs.latestSpec(address);
-            for (DeclaredBlock block : inputs.directives().blocks()) {
-                Optional<Address> instance = block.instanceOf(address, spec);
-                if (instance.isPresent()) {
-                    return block.type().isMain(address) || isTakenFrom(instance.get(), address, selected)
-                            ? refusal(address, instance.get(), block.preventDestroy(), block.location())
-                            : Optional.empty();
-                }
-            }
-            return Optional.empty();
-        });
+        return refusal(address, address, own.preventDestroy(), own.location())
+                .or(() -> owners.claims(address).stream()
+                        .filter(claim -> claim.block().type().isMain(address)
+                                || isTakenFrom(claim.instance(), address, selected))
+                        .flatMap(claim -> refusal(
+                                address,
+                                claim.instance(),
+                                claim.block().preventDestroy(),
+                                claim.block().location())
+                                .map(
+                                        error -> claim.certain()
+                                                ? error
+                                                : error.withHint(
+                                                        "The state does not say which block declared it. If it was not "
+                                                                + claim.block()
+                                                                        .address()
+                                                                        .block()
+                                                                + ", restore its block, run `skep destroy "
+                                                                + Command.quote("-target=" + address)
+                                                                + "`, and then remove the block. Otherwise undo the edit, or remove prevent_destroy."))
+                                .stream())
+                        .findFirst());
     }
 
     /**
@@ -61,12 +70,8 @@ record PreventDestroy(PlanInputs inputs, SortedMap<Address, Change> changes, Fun
     }
 
     private Optional<Diagnostic> refusal(Address address, Address instance, Value flag, String location) {
-        Value known = flag;
-        if (flag instanceof Value.Later && !flag.equals(OpaqueValues.UNKNOWN)) {
-            Map<Address, Entries> keys = DeclaredBlock.keysOf(instance);
-            known = new DeferredValues(inputs.resolver(), other -> keys.getOrDefault(other, outputs.apply(other)))
-                    .resolveKnown(flag);
-        }
+        Map<Address, Entries> keys = DeclaredBlock.keysOf(instance);
+        Value known = owners.resolve(flag, other -> keys.getOrDefault(other, outputs.apply(other)));
         boolean dropped = inputs.desired(address).isEmpty()
                 && !address.isDeposed()
                 && !inputs.options().isDestroy();

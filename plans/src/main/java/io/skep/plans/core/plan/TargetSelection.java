@@ -1,7 +1,6 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.BlockType;
-import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -16,8 +15,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,11 +62,12 @@ final class TargetSelection {
      * Returns the selected resources, which are all of them if the options name none. Reports an error for a pattern
      * that matches nothing.
      */
-    static SortedSet<Address> select(PlanInputs inputs, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
+    static SortedSet<Address> select(
+            PlanInputs inputs, BlockOwners owners, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
         SortedSet<Address> allAddresses = inputs.addresses();
         PlanOptions options = inputs.options();
-        SortedSet<Address> targets = match(inputs, options.targets(), "target", diagnostics);
-        SortedSet<Address> excluded = match(inputs, options.excludes(), "exclude", diagnostics);
+        SortedSet<Address> targets = match(inputs, owners, options.targets(), "target", diagnostics);
+        SortedSet<Address> excluded = match(inputs, owners, options.excludes(), "exclude", diagnostics);
         SortedSet<Address> selected = allAddresses;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
             diagnostics.add(Diagnostic.error(
@@ -85,29 +86,28 @@ final class TargetSelection {
         return selected;
     }
 
-    /** A stack is no resource, so its address, or that of its module, stands for those that it declares. */
-    private static SortedSet<Address> match(
-            PlanInputs inputs, List<String> patterns, String option, Diagnostics diagnostics) {
-        SortedSet<Address> addresses = inputs.addresses();
-        List<DeclaredBlock> stacks = inputs.directives().blocks().stream()
-                .filter(block -> !patterns.isEmpty()
-                        && block.type() instanceof BlockType.Generating
-                        && !OpaqueValues.containsUnknown(block.name()))
-                .toList();
-        SortedMap<Address, Address> stackOf = new TreeMap<>();
-        addresses.forEach(address -> stacks.stream()
-                .filter(stack -> stack.instanceOf(address, inputs.latestSpec(address))
-                        .filter(instance ->
-                                instance.unquotedKey().equals(stack.address().unquotedKey()))
-                        .isPresent())
-                .findFirst()
-                .ifPresent(stack -> stackOf.put(address, stack.address())));
-        SortedSet<Address> candidates = new TreeSet<>(addresses);
-        candidates.addAll(stackOf.values());
-        SortedSet<Address> found = AddressMatcher.match(patterns, option, candidates, diagnostics);
-        addresses.removeIf(
-                address -> !found.contains(stackOf.getOrDefault(address, address)) && !found.contains(address));
-        return addresses;
+    /**
+     * A stack is no resource, so its address, or that of its module, stands for those that it declares or declared. One that may be
+     * another's is excluded with it, but not targeted.
+     */
+    static SortedSet<Address> match(
+            PlanInputs inputs, BlockOwners owners, List<String> patterns, String option, Diagnostics diagnostics) {
+        if (patterns.isEmpty()) {
+            return new TreeSet<>();
+        }
+        SortedMap<Address, List<Address>> members = new TreeMap<>();
+        for (Address address : inputs.addresses()) {
+            Stream<Address> stacks = owners.claims(address).stream()
+                    .filter(claim -> claim.block().type() instanceof BlockType.Generating
+                            && (claim.certain() || option.equals("exclude")))
+                    .map(BlockOwners.Claim::instance);
+            Stream.of(Stream.of(address), stacks, owners.storedOwner(address).stream())
+                    .flatMap(names -> names)
+                    .forEach(name -> members.computeIfAbsent(name, _ -> new ArrayList<>())
+                            .add(address));
+        }
+        members.keySet().retainAll(AddressMatcher.match(patterns, option, members.keySet(), diagnostics));
+        return members.values().stream().flatMap(List::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static void checkReplacementsSelected(

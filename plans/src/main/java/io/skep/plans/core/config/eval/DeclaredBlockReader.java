@@ -5,7 +5,6 @@ import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
-import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -20,7 +19,7 @@ final class DeclaredBlockReader {
 
     /** Returns a block's instances and then the block as a whole, or nothing if no plan needs them. */
     static List<DeclaredBlock> read(
-            BlockInstances block, List<BlockInstance> instances, Scope scope, EvaluationState evaluation) {
+            BlockInstances block, List<BlockInstance> instances, FormerInstances former, EvaluationState evaluation) {
         Optional<Block> lifecycle =
                 block.block().body().blocks(LifecycleReader.BLOCK_TYPE).stream().findFirst();
         Optional<AttributeSyntax> flag = lifecycle.flatMap(found -> found.body().attribute("prevent_destroy"));
@@ -36,9 +35,8 @@ final class DeclaredBlockReader {
                 generating ? instance.decoded().values().get("name") : Value.NOTHING,
                 instance.lifecycle().preventDestroy(),
                 location)));
-        Scope anyInstance = scope.withValues(DeclaredBlock.keyOf(block.blockAddress()));
         Function<AttributeSyntax, Value> evaluate = attribute -> evaluation
-                .evaluateQuietly(attribute.expression(), anyInstance)
+                .evaluateQuietly(attribute.expression(), former.scopeOf(attribute.expression()))
                 .map(OpaqueValues::reveal)
                 .orElse(OpaqueValues.UNKNOWN);
         Value name = block.block()
@@ -47,11 +45,8 @@ final class DeclaredBlockReader {
                 .filter(_ -> generating)
                 .map(evaluate)
                 .orElse(Value.NOTHING);
-        // With an unknown name, the block claims every resource that no other does. Only protection justifies that.
-        if (flag.isPresent() || !OpaqueValues.containsUnknown(name)) {
-            declared.add(new DeclaredBlock(
-                    block.blockAddress(), block.type(), name, flag.map(evaluate).orElse(Values.bool(false)), location));
-        }
+        declared.add(new DeclaredBlock(
+                block.blockAddress(), block.type(), name, flag.map(evaluate).orElse(Values.bool(false)), location));
         return declared;
     }
 }

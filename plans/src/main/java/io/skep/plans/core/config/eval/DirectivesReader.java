@@ -50,8 +50,12 @@ final class DirectivesReader {
         private final List<Check> checks = new ArrayList<>();
         private final List<Check> outputPreconditions = new ArrayList<>();
 
-        Directives toDirectives(SortedMap<Address, Lifecycle> lifecycles, List<DeclaredBlock> blocks) {
-            return new Directives(lifecycles, moves, removals, imports, checks, outputPreconditions, blocks);
+        Directives toDirectives(
+                SortedMap<Address, Lifecycle> lifecycles,
+                List<DeclaredBlock> blocks,
+                SortedMap<Address, Address> generators) {
+            return new Directives(
+                    lifecycles, moves, removals, imports, checks, outputPreconditions, blocks, generators);
         }
     }
 

@@ -11,7 +11,9 @@ import io.skep.plans.core.config.source.ModuleSources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * A {@code module "shop" { source = "./shop" ... }} block and its instances. Each instance evaluates the source
@@ -67,17 +70,18 @@ final class ModuleCalls {
             modules().forEach(module -> declared.addAll(module.declaredBlocks(true)));
         }
         if (!withInstances || repetition.kind(block) != Repetition.RepetitionKind.SINGLE) {
-            Repetition.Iteration any = new Repetition.Iteration(
-                    address, parent.scope().withValues(DeclaredBlock.keyOf(address)), new TreeSet<>());
+            FormerInstances former = parent.formerInstances(block, address);
             sourceDirectory()
                     .ifPresent(directory -> parent.directories()
                             .peek(directory, parent.types())
                             .ifPresent(declarations -> {
                                 ModuleLocation location =
                                         parent.location().child(address.toString(), directory, block, new TreeSet<>());
-                                declared.addAll(
-                                        parent.createStandIn(location, declarations, arguments(any, declarations))
-                                                .declaredBlocks(false));
+                                declared.addAll(parent.createStandIn(
+                                                location,
+                                                declarations,
+                                                arguments(former::scopeOfArgument, declarations))
+                                        .declaredBlocks(false));
                             }));
         }
         return declared;
@@ -140,19 +144,21 @@ final class ModuleCalls {
                         parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
                 instances.add(new ModuleInstance(
                         iteration.address(),
-                        parent.createChild(location, declarations.get(), arguments(iteration, declarations.get()))));
+                        parent.createChild(
+                                location, declarations.get(), arguments(_ -> iteration.scope(), declarations.get()))));
             }
             return instances;
         });
     }
 
-    private Map<String, VariableValue> arguments(Repetition.Iteration iteration, Declarations declarations) {
+    private Map<String, VariableValue> arguments(Function<Expression, Scope> scope, Declarations declarations) {
         TreeMap<String, VariableValue> arguments = new TreeMap<>();
         block.body().attributes().stream()
                 .filter(attribute -> !META_ARGUMENTS.contains(attribute.name())
                         && declarations.variables().containsKey(attribute.name()))
                 .forEach(attribute -> arguments.put(
-                        attribute.name(), new VariableValue.ModuleArgument(attribute.expression(), iteration.scope())));
+                        attribute.name(),
+                        new VariableValue.ModuleArgument(attribute.expression(), scope.apply(attribute.expression()))));
         return arguments;
     }
 

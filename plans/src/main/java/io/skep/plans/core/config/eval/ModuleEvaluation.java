@@ -124,6 +124,10 @@ final class ModuleEvaluation {
         return new ModuleEvaluation(quiet, childLocation, childDeclarations, variableValues, Optional.empty());
     }
 
+    FormerInstances formerInstances(Block block, Address address) {
+        return new FormerInstances(block, address, scope, declarations.locals());
+    }
+
     /** Returns the blocks of this module and its descendants, the most specific first. A stand-in has no instances. */
     List<DeclaredBlock> declaredBlocks(boolean withInstances) {
         List<DeclaredBlock> declared = new ArrayList<>();
@@ -133,7 +137,7 @@ final class ModuleEvaluation {
                         .forEach(block -> declared.addAll(DeclaredBlockReader.read(
                                 block,
                                 withInstances ? block.find().orElse(List.of()) : List.of(),
-                                scope,
+                                formerInstances(block.block(), block.blockAddress()),
                                 evaluation))));
         modules.values().forEach(calls -> declared.addAll(calls.declaredBlocks(withInstances)));
         return declared;

@@ -32,6 +32,7 @@ final class ResourceAssembly {
     private final Beside files;
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
+    private final SortedMap<Address, Address> generators = new TreeMap<>();
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
@@ -69,7 +70,7 @@ final class ResourceAssembly {
 
     /** Returns the collected directives, including the lifecycles of the resources. */
     Directives directives(List<DeclaredBlock> blocks) {
-        return collector.toDirectives(lifecycles, blocks);
+        return collector.toDirectives(lifecycles, blocks, generators);
     }
 
     /**
@@ -161,6 +162,9 @@ final class ResourceAssembly {
         Function<Address, List<List<String>>> ignored = ignoredPaths(block, instance, evaluated, produced);
         for (Resource resource : produced) {
             recordLifecycle(instance, resource.address(), ignored.apply(resource.address()));
+            if (block.type() instanceof BlockType.Generating) {
+                generators.put(resource.address(), instance.address());
+            }
             SourceRange existing = declarationRanges.putIfAbsent(resource.address(), range);
             if (existing == null) {
                 resources.put(resource.address(), resource);
