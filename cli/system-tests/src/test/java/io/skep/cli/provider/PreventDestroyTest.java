@@ -107,6 +107,19 @@ class PreventDestroyTest {
     }
 
     @Test
+    void a_syntax_error_does_not_end_the_protection() throws IOException {
+        String topology = block("module \"m\"", "source = \"./outer\"", "count = 1");
+        project.write("inner/main.hcl", object(PROTECTED))
+                .write("outer/main.hcl", block("module \"inner\"", "source = \"../inner\""))
+                .write(topology)
+                .apply();
+        project.write("inner/main.hcl", "locals { a = \"unclosed }\n" + object(PROTECTED));
+
+        assertThat(refused(topology.replace("1", "0"))).contains("has a syntax error", "skep fmt -check inner");
+        assertThat(project.run(1, "fmt", "-check", "inner")).contains("unclosed");
+    }
+
+    @Test
     void the_expression_sees_the_key_of_the_dropped_instance() throws IOException {
         project.write("inner/main.hcl", "variable \"safe\" {}\n" + object("lifecycle { prevent_destroy = var.safe }"));
         String topology = object("count = COUNT", "lifecycle { prevent_destroy = count.index == 0 }")

@@ -139,7 +139,9 @@ class UnfinishedChangesTest {
         project.write(topology.replace("old", "new"));
 
         assertThat(advice(failedApply())).contains("-replace=fake_object.key");
-        assertThat(provider.changes()).containsOnlyOnce("create key").doesNotContain("destroy key");
+        provider.reject("");
+        project.apply("-replace=fake_object.key");
+        assertThat(provider.changes()).containsOnlyOnce("destroy key");
     }
 
     @ParameterizedTest

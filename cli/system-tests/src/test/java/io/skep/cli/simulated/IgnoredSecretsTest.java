@@ -48,6 +48,24 @@ class IgnoredSecretsTest {
     }
 
     @Test
+    void a_replacement_shows_and_stores_the_present_value() throws IOException {
+        Fleet fleet = rotated("""
+                service "web" {
+                  image = "web:1"
+                  env   = { TOKEN = var.token, ROUND = "one" }
+                  lifecycle { ignore_changes = [env["TOKEN"]] }
+                }
+                """);
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve", "-replace=service.web"))
+                .contains("TOKEN")
+                .doesNotContain("-token");
+
+        assertThat(spec(fleet, "services").toString()).contains("TOKEN=second-token");
+        assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).doesNotContain("has changed");
+    }
+
+    @Test
     void a_secret_a_config_and_a_file_keep_their_content() throws IOException {
         Fleet fleet = rotated("""
                 secret "s" { value = var.token  labels = { round = "one" }  lifecycle { ignore_changes = [value] } }

@@ -2,6 +2,7 @@ package io.skep.plans.core.diff;
 
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Capabilities.Diffing;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.IgnoredFields;
@@ -15,6 +16,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,6 +95,38 @@ public final class IgnoreChanges {
                         .filter(address ->
                                 (destroy || !topology.resources().containsKey(address)) && asks.test(address))
                         .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /**
+     * Returns a replacement that shows and stores the present values of ignored secrets. The state does not have the former ones, so
+     * the new object cannot get them.
+     */
+    public static Change.Replace withPresentSecrets(PlanInputs inputs, Change.Replace replace, Entries desired) {
+        Entries after = (Entries) renewed(replace.after(), desired);
+        if (after.equals(replace.after())) {
+            return replace;
+        }
+        Address address = replace.address();
+        List<Difference> differences = new ArrayList<>(replace.differences());
+        inputs.differ().differences(inputs.types().of(address).schema(), after, Entries.NONE, replace.before()).stream()
+                .filter(found -> isIgnored(inputs.directives().lifecycle(address), found)
+                        && differences.stream()
+                                .noneMatch(listed -> listed.path().equals(found.path())))
+                .forEach(differences::add);
+        return new Change.Replace(
+                address, replace.before(), after, differences, replace.createBeforeDestroy(), replace.cause());
+    }
+
+    private static Value renewed(Value kept, Value desired) {
+        if (OpaqueValues.leaves(kept).noneMatch(leaf -> leaf instanceof Value.Masked secret && isOutdated(secret))) {
+            return kept;
+        }
+        if (kept instanceof Entries entries && desired instanceof Entries present) {
+            TreeMap<String, Value> parts = new TreeMap<>(entries.entries());
+            parts.replaceAll((key, part) -> renewed(part, present.get(key)));
+            return Entries.NONE.updatedWith(new Entries(parts));
+        }
+        return desired;
     }
 
     /** Returns whether a stored secret was kept although its expression gives another value by now. */

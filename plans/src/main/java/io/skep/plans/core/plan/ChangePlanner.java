@@ -100,6 +100,12 @@ final class ChangePlanner {
                         Change change = inputs.importId(address).isPresent()
                                 ? planImport(address, spec, resource)
                                 : planDesired(address, spec, resource);
+                        if (change instanceof Change.Replace replace) {
+                            Change.Replace renewed =
+                                    IgnoreChanges.withPresentSecrets(inputs, replace, resolveSpec(resource));
+                            specs.put(address, renewed.after());
+                            change = renewed;
+                        }
                         changes.put(address, change);
                         if (!(change instanceof Change.NoOp)) {
                             plannedOutputs.put(address, inputs.plannedOutputs(change));

@@ -38,6 +38,7 @@ record PreventDestroy(
     private Optional<Diagnostic> check(Address address, SortedSet<Address> selected) {
         Lifecycle own = inputs.directives().lifecycle(address);
         return refusal(address, address, own.preventDestroy(), own.location())
+                .or(() -> inUnreadableModule(address))
                 .or(() -> owners.claims(address).stream()
                         .filter(claim -> claim.block().type().isMain(address)
                                 || isTakenFrom(claim.instance(), address, selected))
@@ -59,6 +60,18 @@ record PreventDestroy(
                                                                 + "`, and then remove the block. Otherwise undo the edit, or remove prevent_destroy."))
                                 .stream())
                         .findFirst());
+    }
+
+    private Optional<Diagnostic> inUnreadableModule(Address address) {
+        return inputs.directives().blocks().stream()
+                .filter(block -> block.address().isModule()
+                        && block.address().includes(owners.storedOwner(address).orElse(address)))
+                .findFirst()
+                .map(module -> Diagnostic.error(
+                                "Unknown prevent_destroy value",
+                                "This plan would destroy " + address + ", but its module in " + module.location()
+                                        + " has a syntax error and may set prevent_destroy.")
+                        .withHint("Run `skep fmt -check " + Command.quote(module.location()) + "` to see the error."));
     }
 
     /**

@@ -112,6 +112,11 @@ public final class Refresher {
         return new RefreshView(context, state.ownership(state.topology()), result.outputs(), result.observed());
     }
 
+    /** Some types report a spec as what they observed, and the owner is no part of the object. */
+    private static Entries withoutOwner(Entries spec) {
+        return spec.with(ResourceState.DECLARED_BY, Value.NOTHING);
+    }
+
     private final class RefreshRun {
         private final State state;
         private final SortedMap<Address, Resource> desired;
@@ -295,10 +300,11 @@ public final class Refresher {
                     .map(given -> values.resolveKnown((Entries) values.unmask(given)));
             return new RefreshTarget(
                     address.withoutDeposedSuffix(),
-                    spec,
+                    spec.map(Refresher::withoutOwner),
                     stored.map(found -> spec.filter(_ -> OpaqueValues.containsSecret(found.spec()))
-                            .map(known -> (Entries) recall(found.spec(), known, known))
-                            .orElse(found.spec())),
+                                    .map(known -> (Entries) recall(found.spec(), known, known))
+                                    .orElse(found.spec()))
+                            .map(Refresher::withoutOwner),
                     stored.map(ResourceState::outputs).orElse(Entries.NONE));
         }
 

@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.blocks.Declarations;
+import io.skep.plans.core.config.blocks.UnloadedType;
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
@@ -15,6 +16,7 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -74,17 +76,25 @@ final class ModuleCalls {
             sourceDirectory()
                     .ifPresent(directory -> parent.directories()
                             .peek(directory, parent.types())
-                            .ifPresent(declarations -> {
-                                ModuleLocation location =
-                                        parent.location().child(address.toString(), directory, block, new TreeSet<>());
-                                declared.addAll(parent.createStandIn(
-                                                location,
-                                                declarations,
-                                                arguments(former::scopeOfArgument, declarations))
-                                        .declaredBlocks(false));
-                            }));
+                            .ifPresentOrElse(
+                                    declarations -> {
+                                        ModuleLocation location = parent.location()
+                                                .child(address.toString(), directory, block, new TreeSet<>());
+                                        declared.addAll(parent.createStandIn(
+                                                        location,
+                                                        declarations,
+                                                        arguments(former::scopeOfArgument, declarations))
+                                                .declaredBlocks(false));
+                                    },
+                                    () -> declared.add(unreadable(directory))));
         }
         return declared;
+    }
+
+    /** Stands for the blocks of a module that has no instances and does not parse. Any of them may be protected. */
+    private DeclaredBlock unreadable(String directory) {
+        return new DeclaredBlock(
+                address, new UnloadedType(address.kind()), Value.NOTHING, OpaqueValues.UNKNOWN, directory);
     }
 
     /** Returns the addresses of all resources in all instances. */

@@ -62,7 +62,7 @@ public final class ModuleDirectories {
         return cached;
     }
 
-    /** Like {@link #declarations}, for a directory that may have no instance. Its errors and providers then count for nothing. */
+    /** Like {@link #declarations}, for a directory that may have no instance. Reports nothing, and returns empty if a file does not parse. */
     Optional<Declarations> peek(String directory, List<BlockType> types) {
         return Optional.ofNullable(cache.get(directory)).orElseGet(() -> {
             Diagnostics ignored = new Diagnostics();
@@ -70,7 +70,7 @@ public final class ModuleDirectories {
             List<Document> documents = loader.apply(directory).stream()
                     .flatMap(source -> reader.read(source).stream())
                     .toList();
-            return Optional.of(new Declarations(types, documents, ignored));
+            return ignored.hasErrors() ? Optional.empty() : Optional.of(new Declarations(types, documents, ignored));
         });
     }
 
