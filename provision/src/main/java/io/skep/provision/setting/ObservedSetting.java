@@ -77,6 +77,9 @@ final class ObservedSetting {
         if (!readings.isEmpty()) {
             readFields();
         }
+        if (KeptFields.hasContent(kept.names()) || (kept.removed() && has("loses"))) {
+            hideStoredContent();
+        }
         if (target.desired().isEmpty() && !kept.isRefreshOnly(target)) {
             values = values.with(
                     "on_removal",
@@ -154,6 +157,17 @@ final class ObservedSetting {
                                             .isPresent());
                             values = values.with(field, hide(values.get(field)));
                         }));
+    }
+
+    /** Release 0.3.0 copied ignored content into the state, so only what the topology has is safe to show. */
+    private void hideStoredContent() {
+        for (String field : List.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64)) {
+            if (values.get(field) instanceof Value.Text content
+                    && !content.text().isEmpty()
+                    && !content.equals(target.desired().orElse(Entries.NONE).get(field))) {
+                values = values.with(field, new Value.Secret(content, OBSERVED));
+            }
+        }
     }
 
     private void readParameters() {

@@ -97,6 +97,23 @@ class HostSettingsTest {
     }
 
     @Test
+    void content_that_an_earlier_release_copied_into_the_state_is_not_shown() throws IOException {
+        String file = "file \"f\" { path = \"/f\"  content = \"\" }";
+        String ignoring = file.replace("}", "lifecycle { ignore_changes = [content] } }");
+        Fleet fleet = new Fleet(directory, file);
+        fleet.world.write("m", "/f", "CANARY");
+        fleet.runSuccessfully("apply", "-auto-approve", "-refresh-only");
+        fleet.edit(file, ignoring);
+        assertThat(fleet.runSuccessfully("plan", "-destroy")).doesNotContain("CANARY");
+        fleet.runSuccessfully("apply", "-auto-approve", "-refresh-only");
+        fleet.edit(ignoring, "");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("CANARY", "Lost for good");
+
+        assertThat(fleet.world.file("m", "/f")).contains("CANARY");
+    }
+
+    @Test
     void a_renamed_block_keeps_its_file() throws IOException {
         Fleet fleet = new Fleet(directory, MOTD);
 
