@@ -1,7 +1,7 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.IgnoredFields;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.OpaqueValues;
@@ -22,7 +22,7 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
     static final String OUTPUT = "ignored";
 
     static KeptFields of(ReadContext context, RefreshTarget target) {
-        IgnoredFields ignored = context.cache().get(IgnoredFields.class).orElse(IgnoredFields.UNKNOWN);
+        IgnoredParts ignored = context.cache().get(IgnoredParts.class).orElse(IgnoredParts.UNKNOWN);
         return new KeptFields(
                 ignored.fields().getOrDefault(target.address(), in(target.outputs())),
                 ignored.fields().containsKey(target.address()),
@@ -45,7 +45,7 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
 
     /** Spells out {@code all} for the scripts. */
     static List<String> expand(SettingKind kind, List<String> names) {
-        return names.contains(IgnoredFields.ALL)
+        return names.contains(IgnoredParts.ALL)
                 ? Stream.concat(
                                 Stream.of(SettingKind.IN_EFFECT, "repository"),
                                 kind.schema().attributes().stream().map(Attribute::name))
@@ -54,6 +54,6 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
     }
 
     static boolean hasContent(List<String> names) {
-        return names.contains(IgnoredFields.ALL) || names.contains(SettingKind.CONTENT);
+        return names.contains(IgnoredParts.ALL) || names.contains(SettingKind.CONTENT);
     }
 }

@@ -5,7 +5,7 @@ import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.IgnoredFields;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
@@ -132,7 +132,7 @@ public final class ApplyOperation {
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
         RefreshSnapshot refresh = new Refresher(
-                        context, IgnoredFields.fromStored(plan.metadata().forecasts()))
+                        context, IgnoredParts.fromStored(plan.metadata().forecasts()))
                 .refresh(state, plan.desired(), plan.topology());
         staleCheck.checkObservations(state, maskedAsPlanned(refresh.observed(), stored, plan));
         deposals.forEach(move -> refresh.move(move.from(), move.to()));

@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ClearSecrets;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.core.model.IgnoredFields;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
@@ -71,17 +71,17 @@ public final class IgnoreChanges {
                 .toList();
     }
 
-    /** Returns what a lifecycle ignores, in the form of {@link IgnoredFields#fields}. */
+    /** Returns what a lifecycle ignores, in the form of {@link IgnoredParts#fields}. */
     public static List<String> fields(Lifecycle lifecycle) {
         return lifecycle.ignoresAll()
-                ? List.of(IgnoredFields.ALL)
+                ? List.of(IgnoredParts.ALL)
                 : lifecycle.ignoredPaths().stream()
                         .map(path -> path.stream().map(IgnoreChanges::keyOf).collect(Collectors.joining(".")))
                         .toList();
     }
 
     /** Returns what the refreshes for one plan are told. */
-    public static IgnoredFields forRefresh(Topology topology, State state, ResourceTypes types, boolean destroy) {
+    public static IgnoredParts forRefresh(Topology topology, State state, ResourceTypes types, boolean destroy) {
         Predicate<Address> asks = address -> !Kinds.isFromProvider(address.kind())
                 && !Diffing.of(types.of(address)).keptBySteps().isEmpty();
         TreeMap<Address, List<String>> fields = new TreeMap<>();
@@ -89,7 +89,7 @@ public final class IgnoreChanges {
                 .filter(asks)
                 .forEach(address ->
                         fields.put(address, fields(topology.directives().lifecycle(address))));
-        return new IgnoredFields(
+        return new IgnoredParts(
                 fields,
                 state.resources().keySet().stream()
                         .filter(address ->

@@ -8,7 +8,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.DependencyOrder;
-import io.skep.plans.core.model.IgnoredFields;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  */
 public final class Refresher {
     private final OperationContext context;
-    private final IgnoredFields ignored;
+    private final IgnoredParts ignored;
 
     /**
      * The observations and outputs that one refresh collected.
@@ -75,10 +75,10 @@ public final class Refresher {
     }
 
     public Refresher(OperationContext context) {
-        this(context, IgnoredFields.UNKNOWN);
+        this(context, IgnoredParts.UNKNOWN);
     }
 
-    public Refresher(OperationContext context, IgnoredFields ignored) {
+    public Refresher(OperationContext context, IgnoredParts ignored) {
         this.context = context;
         this.ignored = ignored;
     }

@@ -19,18 +19,18 @@ import java.util.TreeSet;
  * @param fields the ignored fields, such as {@code mode} or {@code values.KEY}, of each such resource that the topology declares
  * @param removed those in the state that the topology no longer declares, or all of them in a destroy
  */
-public record IgnoredFields(SortedMap<Address, List<String>> fields, SortedSet<Address> removed) {
+public record IgnoredParts(SortedMap<Address, List<String>> fields, SortedSet<Address> removed) {
 
     /** Stands for every field. */
     public static final String ALL = "*";
 
     /** For a refresh without a topology. */
-    public static final IgnoredFields UNKNOWN = new IgnoredFields(new TreeMap<>(), new TreeSet<>());
+    public static final IgnoredParts UNKNOWN = new IgnoredParts(new TreeMap<>(), new TreeSet<>());
 
     private static final String FIELDS = "ignored_fields";
     private static final String REMOVED = "ignored_fields_of_removed";
 
-    public IgnoredFields {
+    public IgnoredParts {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
         removed = Collections.unmodifiableSortedSet(new TreeSet<>(removed));
     }
@@ -50,13 +50,13 @@ public record IgnoredFields(SortedMap<Address, List<String>> fields, SortedSet<A
     }
 
     /** Reads a plan's forecasts. Those of release 0.3.0 give {@link #UNKNOWN}, which reads as that release did. */
-    public static IgnoredFields fromStored(Entries forecasts) {
+    public static IgnoredParts fromStored(Entries forecasts) {
         TreeMap<Address, List<String>> fields = new TreeMap<>();
         Values.entriesOf(forecasts, FIELDS)
                 .entries()
                 .forEach((address, names) -> fields.put(
                         Address.parse(address), OpaqueValues.texts(names).toList()));
-        return new IgnoredFields(
+        return new IgnoredParts(
                 fields,
                 new TreeSet<>(OpaqueValues.texts(forecasts.get(REMOVED))
                         .map(Address::parse)
