@@ -3,6 +3,7 @@ package io.skep.plans.schedule;
 import io.skep.plans.text.Wording;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,9 +45,22 @@ public record Snapshot(String id, Instant time, Quality quality, String series) 
         return quality == Quality.GOOD;
     }
 
-    /** Returns the snapshot that a restore takes by default, from a list with the oldest first. */
+    /** Returns the series as a number, which is higher for a later volume. */
+    public long rank() {
+        return series.isEmpty() ? 0 : Long.parseLong(series);
+    }
+
+    /** Returns whether there is anything to restore, though it may not be good. */
+    public boolean hasFiles() {
+        return quality != Quality.EMPTY;
+    }
+
+    /**
+     * Returns the snapshot that a restore takes by default, from a list with the oldest first. The latest series counts, because the
+     * host of an earlier one may have been given up and still be running.
+     */
     public static Optional<Snapshot> newestGood(List<Snapshot> snapshots) {
-        return snapshots.reversed().stream().filter(Snapshot::isGood).findFirst();
+        return snapshots.reversed().stream().filter(Snapshot::isGood).max(Comparator.comparingLong(Snapshot::rank));
     }
 
     /** Returns the snapshot with a short or full ID, or the newest good one for {@link #LATEST}. */
@@ -58,15 +72,17 @@ public record Snapshot(String id, Instant time, Quality quality, String series) 
                         .findFirst();
     }
 
-    /** Returns sentences, each after a space, that name the newest snapshot if it is not good, and the last one that failed a drill. */
+    /** Returns sentences, each after a space, that name the newest snapshot if a restore does not take it, and the last one that failed a drill. */
     public static String describePassedOver(List<Snapshot> snapshots) {
         if (snapshots.isEmpty()) {
             return "";
         }
         Snapshot newest = snapshots.getLast();
-        String passedOver = newest.isGood()
+        String flaw =
+                newest.isGood() ? "is of an earlier volume, whose host may still be running" : newest.quality.flaw;
+        String passedOver = newestGood(snapshots).equals(Optional.of(newest))
                 ? ""
-                : " The newest snapshot, " + newest.id + " of " + newest.time + ", " + newest.quality.flaw + ".";
+                : " The newest snapshot, " + newest.id + " of " + newest.time + ", " + flaw + ".";
         return passedOver
                 + snapshots.reversed().stream()
                         .filter(each -> each.quality == Quality.FAILED_DRILL && each.series.equals(newest.series))

@@ -49,12 +49,12 @@ record OpenRepository(Address address, Entries spec, boolean isNew) implements S
         Command seed = BackupRecord.seedCommand(backup.volume(), snapshots.orElse(List.of()));
         String series =
                 TimerCommands.output(connection.run(seed), host, "change").strip();
-        snapshots
-                .flatMap(Snapshot::newestGood)
-                .filter(newest -> isNew && !newest.series().equals(series))
-                .ifPresent(newest -> context.progress("warning: the repository has snapshots of an earlier volume "
-                        + backup.volume() + ", which skep keeps. To restore the newest, of " + newest.time()
-                        + ", run: skep volume restore " + backup.volume() + " -snapshot=" + newest.id()));
+        if (isNew
+                && snapshots.orElse(List.of()).stream()
+                        .anyMatch(each -> each.isGood() && !each.series().equals(series))) {
+            context.progress("note: the repository has snapshots of an earlier volume " + backup.volume()
+                    + ", which stay. To list them, run: skep volume snapshots " + backup.volume());
+        }
         return Entries.NONE;
     }
 }

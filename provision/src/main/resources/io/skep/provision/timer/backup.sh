@@ -73,15 +73,15 @@ stop_tasks() {
 save() {
     failure='the engine does not respond'
     outside=$(anonymous_volumes "$root/volumes" "$name")
-    # A stopped task would lose those files.
-    if $stop && [ -z "$outside" ]; then stop_tasks; fi
-    failure='the volume cannot be read'
-    reason=incomplete began=$(date +%s)
+    reason=incomplete
     [ -n "$outside$(find _data ! -type d | head -n 1)" ] || reason=empty
+    # A task whose data is not in the volume would lose it.
+    if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
+    began=$(date +%s)
     try backup --host "$topology" --tag "$name:$reason$series" _data
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
-    resume
+    resume || fail "the data is still in $root/volumes/$name/stopped"
     [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(printf '%s\n' "$outside" | head -n 1 | cut -d ' ' -f 3-), an anonymous volume. Give the service a mount with that target"
     $skipped || return 0
     failure='the engine does not respond'

@@ -5,16 +5,23 @@
 # No declared volume can have this name.
 scratch=$name.backup-drill
 
-# Removes only what has the drill's label.
+# Removes only what has the drill's label, or what the link $state/scratch claims. A prune can leave a volume without the label.
 remove_scratch() {
     ids=$(docker ps --all --quiet --filter "label=io.skep.drill=$name") &&
         { [ -z "$ids" ] || docker rm --force --volumes $ids > /dev/null; } &&
         ids=$(docker volume ls --quiet --filter "label=io.skep.drill=$name") &&
-        { [ -z "$ids" ] || docker volume rm $ids > /dev/null; } &&
-        rm -f "$run/env" "$state/scratch"
+        { [ -z "$ids" ] || docker volume rm $ids > /dev/null; } || return
+    if claimed=$(readlink "$state/scratch"); then docker volume rm --force "$scratch" > /dev/null && rm -rf "$claimed" || return; fi
+    rm -f "$state/scratch"
 }
 
-clean_up() { [ ! -L "$state/scratch" ] || remove_scratch || failure=${failure:-"the volume $scratch cannot be removed"}; }
+clean_up() {
+    rm -f "$run/env"
+    [ ! -L "$state/scratch" ] || remove_scratch || failure=${failure:-"the volume $scratch cannot be removed"}
+}
+
+# The engine gives the check a new, empty volume if this one is pruned, which says nothing about the snapshot.
+require_scratch() { [ -e "$root/volumes/$scratch/skep-drill" ] || fail "the volume $scratch was removed during the drill, as by a prune"; }
 
 # Sets $image and $options from the newest task, and writes its environment to a file, where no process list shows it. `index`
 # makes the docker command use the engine's own JSON, so a field that it does not know is no error.
@@ -43,10 +50,14 @@ restore() {
     [ $needed -le "$free" ] || fail "it needs $((needed / 1024 + 1)) MB in $root, where $((free / 1024)) MB are free"
     failure="the volume $scratch cannot be created"
     [ ! -e "$root/volumes/$scratch" ] || fail "this host has a volume named $scratch that skep did not create"
+    ln -sfn "$root/volumes/$scratch" "$state/scratch"
+    sync "$state"
     docker volume create --label "io.skep.drill=$name" "$scratch" > /dev/null
+    : > "$root/volumes/$scratch/skep-drill"
     rmdir "$root/volumes/$scratch/_data"
     try restore --verify $( (in_repository restore --help) | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') \
         --target "$root/volumes/$scratch" "$newest"
+    require_scratch
     # A link would lead the check to files that are in use.
     if [ -L "$root/volumes/$scratch/_data" ] || [ ! -d "$root/volumes/$scratch/_data" ]; then
         rm -f "$root/volumes/$scratch/_data"
@@ -87,13 +98,12 @@ drill() { # [now]
     [ -n "$newest" ] || fail 'the volume has no good snapshot yet'
     failure="the volume $scratch of an earlier drill cannot be removed"
     remove_scratch
-    ln -sfn "$scratch" "$state/scratch"
-    sync "$state"
     copy_task
     restore
     echo "running the check on snapshot $newest"
     began=$(date +%s)
     run_command 'the check' check
+    require_scratch
     case $status in
     0)
         [ "$newest" = "$good" ] || reclassify "$name:failed-drill" "$name"

@@ -3,7 +3,7 @@
 # $failure is what to record if the script ends now, and each script defines clean_up.
 #
 # Only a good snapshot has the volume's name as a tag. Any other has NAME:REASON, so no command can take it for a good one. The tag
-# series:N follows the data through moves and restores, and sets a volume's snapshots apart from those of an earlier one of its name.
+# series:N follows the data through moves, and sets a volume's snapshots apart from those of an earlier one of its name.
 
 # cron's PATH would find a package's restic before that of an archive.
 if [ -x /usr/local/bin/restic ]; then PATH=/usr/local/bin:$PATH; fi
@@ -64,10 +64,19 @@ run_command() { # DESCRIPTION COMMAND...
 # shellcheck source=/dev/null
 in_repository() { export RESTIC_CACHE_DIR="$backups/cache"; . "$backups/environment"; exec restic "$@"; }
 
+# Corrects $status. Before 0.12, restic exits with 0 after errors. A file that a running service has deleted is not missing.
+judge() {
+    if [ "$1" = backup ] && { [ "$status" = 0 ] || [ "$status" = 3 ]; } && grep -q '^error: ' "$run/log"; then
+        if grep '^error: ' "$run/log" | grep -qv ': no such file or directory$'; then status=3; else status=0; fi
+    elif [ "$status" = 0 ] && grep -q '^There were [0-9]* errors' "$run/log"; then
+        status=1
+    fi
+}
+
 # Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes.
 try() {
     failure="restic $1 failed" limit=$(($(date +%s) + wait))
-    while logged in_repository "$@"; [ "$status" != 0 ]; do
+    while logged in_repository "$@"; judge "$1"; [ "$status" != 0 ]; do
         [ "$status" != 3 ] || [ "$1" != backup ] || fail 'the snapshot is incomplete, because some files could not be read'
         if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
             fail "restic $1: $({ grep -E '^Fatal|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"

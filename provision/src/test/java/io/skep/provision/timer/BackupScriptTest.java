@@ -106,13 +106,26 @@ class BackupScriptTest {
 
     @Test
     void a_volume_that_never_had_files_is_no_failure_and_has_no_good_backup() throws Exception {
-        install(Entries.NONE);
+        install(STOP);
         stubRestic(":");
 
         run("rm " + VOLUME + "/_data/table; mkdir " + VOLUME + "/_data/data; " + TIMER + " now");
 
         assertThat(record().lastGood()).isEmpty();
         assertThat(record().lastEmpty()).isPresent();
+        assertThat(run("cat calls"))
+                .as("a task whose data is elsewhere is not stopped")
+                .isEmpty();
+    }
+
+    @Test
+    void a_file_that_the_service_deletes_meanwhile_is_not_missing() throws Exception {
+        install(Entries.NONE);
+        stubRestic("echo 'error: lstat _data/temp: no such file or directory'; echo snapshot 1a2b3c4d saved; exit 3");
+
+        run(TIMER + " now");
+
+        assertThat(record().lastGood()).isPresent();
     }
 
     @Test
@@ -248,6 +261,8 @@ class BackupScriptTest {
                 .line());
         for (Map.Entry<String, String> fault : Map.of(
                         "exit 3",
+                        "the snapshot is incomplete, because some files could not be read",
+                        "echo 'error: read rows: input/output error'",
                         "the snapshot is incomplete, because some files could not be read",
                         "echo 'Fatal: full'; echo more; exit 1",
                         "restic backup: Fatal: full",

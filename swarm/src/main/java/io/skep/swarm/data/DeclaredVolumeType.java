@@ -229,7 +229,9 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         VolumeRoutes routes = new VolumeRoutes(context);
         if (!isRestored(context, volume)) {
             return routes.steps(volume).stream()
-                    .map(step -> step instanceof PlaceVolume place && maySucceedAnother(context, volume)
+                    .map(step -> step instanceof PlaceVolume place
+                                    && maySucceedAnother(context, volume)
+                                    && !VolumeSurvey.of(context).hasSnapshots(volume)
                             ? place.unlessBackedUp(
                                     context.spec(volume.as(Kinds.BACKUP)).orElseThrow())
                             : step)

@@ -24,7 +24,7 @@ import java.util.SortedMap;
  * Makes a host the one that has a declared volume, and the volumes that share a service with it. Creates the volume, takes over
  * an existing one, moves it, or only opens its gate, as the hosts require when the step runs.
  *
- * @param spec the fields of {@link Fields}, and the spec of the backups if their repository must have no good snapshot
+ * @param spec the fields of {@link Fields}, and the spec of the backups if their repository must have no snapshot with files
  */
 public record PlaceVolume(Address address, Address host, Entries spec) implements Step {
 
@@ -111,14 +111,16 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
     private void requireNoSnapshot(ApplyContext context, BackupSpec backup)
             throws RemoteException, InterruptedException {
         Optional<Snapshot> newest =
-                BackupRepository.on(context, backup, host).snapshots(context).flatMap(Snapshot::newestGood);
+                BackupRepository.on(context, backup, host).snapshots(context).orElse(List.of()).reversed().stream()
+                        .filter(Snapshot::hasFiles)
+                        .findFirst();
         if (newest.isPresent()) {
             throw new RemoteException(
                             "volume " + backup.volume() + " was not created empty, because its repository has "
                                     + newest.get().describe(context.now()),
                             false)
                     .advising(NextStep.manual(
-                            "The next plan offers to restore that snapshot. To start with an empty volume"
+                            "The next plan offers to restore the newest good snapshot. To start with an empty volume"
                                     + " instead, add -replace=" + Command.quote(address.toString()) + "."));
         }
     }

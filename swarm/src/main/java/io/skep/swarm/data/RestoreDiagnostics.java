@@ -49,12 +49,16 @@ final class RestoreDiagnostics {
             return Optional.of(restore(context, volume, found, ""));
         }
         VolumeSurvey survey = VolumeSurvey.of(context);
-        return survey.newestSnapshot(volume)
-                .map(newest -> Diagnostic.warning(
+        String others = survey.newestSnapshot(volume).isPresent() ? "" : " None of them is good.";
+        return Optional.of(Diagnostic.warning(
                                 "Snapshots are not restored",
-                                found + ". skep keeps them, but the first backup of the new volume becomes the newest.")
-                        .withHint("To use " + newest.describe(survey.time()) + ", run `skep volume restore " + name
-                                + " -snapshot=" + newest.id() + "` after this apply."));
+                                found + "." + others
+                                        + Snapshot.describePassedOver(
+                                                survey.snapshots().getOrDefault(volume, List.of()))
+                                        + " skep keeps them, but the first backup of the new volume becomes the newest.")
+                        .withHint("To use one, run `skep volume snapshots " + name
+                                + "` after this apply, and restore it with -snapshot."))
+                .filter(_ -> survey.hasSnapshots(volume));
     }
 
     private static Diagnostic restore(PlanContext context, Address volume, String reason, String cost) {

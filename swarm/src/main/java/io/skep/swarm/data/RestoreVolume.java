@@ -85,13 +85,21 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                 Math.max(
                         location.generation(),
                         VolumeOutputs.of(context.outputs(address)).generation()));
-        gate.requireNoOtherUsers(copy, copy.measure(context));
+        VolumeCopy.Answer present = copy.measure(context);
+        gate.requireNoOtherUsers(copy, present);
         Snapshot restored = download(context, copy);
+        // The host that had the data before may still back it up.
+        boolean continues = present.generation() > 0 && present.series().equals(restored.series());
         try {
             gate.close(Stream.concat(Stream.of(copy), location.newest().stream())
                     .distinct()
                     .toList());
-            copy.run(context, "commit", gate.nextGeneration(), restored.series());
+            long generation = gate.nextGeneration();
+            copy.run(
+                    context,
+                    "commit",
+                    generation,
+                    continues ? restored.series() : Math.max(generation, restored.rank() + 1));
         } catch (RemoteException | InterruptedException failure) {
             if (location.isActive()) {
                 reopen(context, gate, copy, location.newest().orElseThrow());

@@ -107,6 +107,11 @@ record VolumeSurvey(
         return Optional.ofNullable(of(name).get(host));
     }
 
+    /** Returns whether the plan has seen a snapshot with files, good or not. */
+    boolean hasSnapshots(Address volume) {
+        return snapshots.getOrDefault(volume, List.of()).stream().anyMatch(Snapshot::hasFiles);
+    }
+
     /** Returns the newest good snapshot. */
     Optional<Snapshot> newestSnapshot(Address volume) {
         return Snapshot.newestGood(snapshots.getOrDefault(volume, List.of()));

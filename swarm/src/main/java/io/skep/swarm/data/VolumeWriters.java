@@ -6,15 +6,18 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns if two tasks of a service can write to one declared volume at once, which corrupts a database. */
+/** Warns if two tasks of a service can write to one declared volume at once, which corrupts a database, or if its backups may not match. */
 public final class VolumeWriters implements PlanCheck {
 
     /** Returns whether an update or a rollback starts a task while the one that it replaces can write to a declared volume. */
@@ -60,6 +63,7 @@ public final class VolumeWriters implements PlanCheck {
                                         + " order \"start-first\", so the old and the new task" + risk)
                         .withHint("Set the " + blocks + " order to \"stop-first\", or make the mount read-only."));
             }
+            warnOfSeparateBackups(context, address, service).ifPresent(warnings::add);
             // Some services are made to share their files, so only the plan that brings this about says so.
             if (hasSeveralWriters(service)
                     && !(context.change(address) instanceof Change.NoOp)
@@ -72,6 +76,28 @@ public final class VolumeWriters implements PlanCheck {
             }
         }
         return warnings;
+    }
+
+    /** Independent files may well be in several volumes, so only a plan that changes the service or a backup says so. */
+    private static Optional<Diagnostic> warnOfSeparateBackups(
+            PlanContext context, Address address, ServiceSpec service) {
+        List<Address> backups = context.desiredAddresses(Kinds.BACKUP).stream()
+                .filter(backup -> written(service)
+                        .contains(BackupSpec.of(context.spec(backup).orElse(Entries.NONE))
+                                .volume()))
+                .toList();
+        if (backups.size() < 2
+                || Stream.concat(Stream.of(address), backups.stream())
+                        .allMatch(each -> context.change(each) instanceof Change.NoOp)) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                        "Volumes of one service are backed up separately",
+                        context.describe(address) + " writes to the volumes of "
+                                + Wording.list(
+                                        backups.stream().map(Address::toString).toList(), 5)
+                                + ". Their snapshots are taken at different moments, so files that belong together may not match after a restore.")
+                .withHint("Keep a database and its write-ahead log in one volume, or back up a dump."));
     }
 
     private static boolean hasSeveralWriters(ServiceSpec service) {

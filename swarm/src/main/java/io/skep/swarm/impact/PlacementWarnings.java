@@ -79,7 +79,7 @@ public final class PlacementWarnings implements PlanCheck {
                                             MAX_NAMES)
                                     + ". " + service + " uses " + volumes + ", and loses whatever it has stored there.")
                     .withHint("Back up that data before you apply."));
-        } else if (forecast.anonymous(impact.effects()).containsAll(impact.leftBehind())) {
+        } else if (impact.stranded().isEmpty()) {
             return Optional.empty();
         } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
             return Optional.of(volumes.leftBehindWarning(service, cause(forecast, impact)));

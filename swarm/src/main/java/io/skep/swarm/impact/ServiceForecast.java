@@ -124,7 +124,7 @@ final class ServiceForecast {
         return swarm.context().survey(ImageVolumes.class).stream()
                 .flatMap(found -> found.written().stream())
                 .filter(written -> ends && written.service().equals(ObjectNames.dockerName(update.address())))
-                .map(written -> "the anonymous volume at " + written.path())
+                .map(written -> ServiceImpact.ANONYMOUS + written.path())
                 .toList();
     }
 

@@ -26,6 +26,9 @@ public record ServiceImpact(
         List<String> leftBehind,
         List<Address> destroyedHosts,
         boolean unplaceable) {
+
+    /** Precedes the path of an anonymous volume in {@link #leftBehind}. No volume's name has a space, and a bind source starts with a slash. */
+    static final String ANONYMOUS = "the anonymous volume at ";
     /** What happens to the tasks. */
     public enum Effect {
         /** The service is removed. */
@@ -109,5 +112,15 @@ public record ServiceImpact(
                     destroyedHosts.stream().map(Address::parse).toList(),
                     unplaceable);
         }
+    }
+
+    /** Returns the data of {@link #leftBehind} that Swarm removes with the tasks' containers. */
+    public List<String> erased() {
+        return leftBehind.stream().filter(name -> name.startsWith(ANONYMOUS)).toList();
+    }
+
+    /** Returns the rest of {@link #leftBehind}. */
+    public List<String> stranded() {
+        return leftBehind.stream().filter(name -> !name.startsWith(ANONYMOUS)).toList();
     }
 }

@@ -4,7 +4,7 @@
 #
 # A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
-# The link skep-series names the series of the data's snapshots: the generation of its first copy.
+# The link skep-series names the series of the data's snapshots: the generation with which the data was created or restored.
 set -euf
 IFS='
 '
@@ -311,8 +311,13 @@ restore) # SNAPSHOT. The repository's settings arrive on standard input, so that
     stage $(labels "$name")
     rmdir "$incoming/_data"
     # A lock may be that of a host that is lost. If a prune does run, it can only make this fail. Each host sets its own SELinux labels.
-    restic restore --no-lock --verify --target "$incoming" "$1" \
-        $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') >&2
+    {
+        restic restore --no-lock --verify --target "$incoming" "$1" \
+            $(restic restore --help | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') 2>&1 &&
+            echo 'the download has ended'
+    } | tee "$run/log" >&2
+    # Before 0.12, restic exits with 0 after errors.
+    if grep -q '^There were [0-9]* errors' "$run/log" || ! grep -qx 'the download has ended' "$run/log"; then exit 1; fi
     { [ -d "$incoming/_data" ] && [ ! -L "$incoming/_data" ]; } || { rm -f "$incoming/_data"; die "the snapshot $1 does not hold the files of a volume"; } ;;
 publish) begin; flush; rename "$staged" "$name" ;;
 *) die "there is no action $action" ;;

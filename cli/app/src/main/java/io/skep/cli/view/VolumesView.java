@@ -98,12 +98,13 @@ public record VolumesView(Instant now) {
     }
 
     public String snapshots(List<Snapshot> snapshots) {
+        long latest = snapshots.stream().mapToLong(Snapshot::rank).max().orElse(0);
         Table table = new Table("SNAPSHOT", "TIME", "AGE", "STATUS");
         snapshots.forEach(snapshot -> table.addRow(
                 snapshot.id(),
                 snapshot.time().toString(),
                 age(snapshot.time()),
-                snapshot.quality().word()));
+                snapshot.quality().word() + (snapshot.rank() < latest ? " (earlier volume)" : "")));
         return table.isEmpty() ? "The volume has no snapshots." : table.render().stripTrailing();
     }
 
@@ -114,7 +115,8 @@ public record VolumesView(Instant now) {
                         .map(snapshot -> JsonWriter.object()
                                 .with("id", snapshot.id())
                                 .with("time", snapshot.time().toString())
-                                .with("status", snapshot.quality().word())));
+                                .with("status", snapshot.quality().word())
+                                .with("series", snapshot.rank())));
     }
 
     public static String listJson(List<VolumeUsage> volumes) {

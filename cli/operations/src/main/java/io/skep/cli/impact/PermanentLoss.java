@@ -35,6 +35,8 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
         HOST,
         /** Whatever a service has stored in local volumes on destroyed hosts. */
         LOCAL_VOLUMES,
+        /** What a service's tasks have written to their image's own volumes. */
+        ANONYMOUS_VOLUMES,
         /** A declared or cluster volume with its data. */
         VOLUME,
         /** The value of a secret, which neither the swarm nor the state gives back. */
@@ -71,6 +73,9 @@ public record PermanentLoss(Address address, Kind kind, List<String> volumes) {
                     .map(Address::withoutDeposedSuffix)
                     .anyMatch(destroyedHosts::contains)) {
                 losses.add(new PermanentLoss(service.service(), Kind.LOCAL_VOLUMES, service.volumes()));
+            }
+            if (!service.erased().isEmpty()) {
+                losses.add(new PermanentLoss(service.service(), Kind.ANONYMOUS_VOLUMES, service.erased()));
             }
         }
         losses.sort(Comparator.comparing(PermanentLoss::kind).thenComparing(PermanentLoss::address));

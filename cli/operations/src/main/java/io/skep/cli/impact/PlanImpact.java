@@ -91,9 +91,10 @@ public record PlanImpact(
     public List<ServiceImpact> leavingData() {
 
         return swarm.services().stream()
-                .filter(service -> !service.leftBehind().isEmpty())
-                .filter(service ->
-                        losses.stream().noneMatch(loss -> loss.address().equals(service.service())))
+                .filter(service -> !service.stranded().isEmpty())
+                .filter(service -> losses.stream()
+                        .noneMatch(loss -> loss.kind() == PermanentLoss.Kind.LOCAL_VOLUMES
+                                && loss.address().equals(service.service())))
                 .toList();
     }
 

@@ -139,6 +139,13 @@ class BackupsOnHostsTest {
         skep.succeed("volume", "drill", "db", PASSWORD);
         assertThat(shell(lab, "cat " + DATA + "/rows; docker volume ls -q")).containsExactly("one", "db");
 
+        assertThat(shell(lab, """
+                printf '%s\\n' '#!/bin/sh' '/usr/bin/restic "$@" || exit' '[ "$2" != --verify ] || docker volume prune -af' > /usr/local/bin/restic
+                chmod +x /usr/local/bin/restic
+                sh /etc/skep/timers/volume-db.backup-drill now 2>&1 | tail -n 1
+                rm /usr/local/bin/restic"""))
+                .containsExactly("the volume db.backup-drill was removed during the drill, as by a prune");
+
         shell(lab, "echo damaged > " + DATA + "/rows");
         skep.succeed("volume", "backup", "db", PASSWORD);
         shell(lab, "echo one > " + DATA + "/rows");

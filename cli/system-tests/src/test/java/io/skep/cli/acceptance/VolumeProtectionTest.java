@@ -126,7 +126,7 @@ class VolumeProtectionTest {
 
         example.edit("# another mount", "mount { target = \"/data/db/\" }");
         assertThat(apply())
-                .contains("left behind on a node: service.ledger: the anonymous volume at /data/db")
+                .contains("Lost for good: service.ledger: the anonymous volume at /data/db")
                 .doesNotContain("declares the VOLUME", "Nothing is lost");
         shell("alpha", "docker exec " + TASK + " sh -c 'echo 44 > /data/db/rows'");
         assertThat(run("status") + run("plan")).doesNotContain("anonymous");

@@ -176,6 +176,8 @@ class BackupsTest {
                 .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
 
+        repositoryHas("b", "db,series:7", "db,series:8", "db,series:8", "db,series:7");
+        assertThat(run(1, "volume restore db")).contains("from snapshot 00000002", "is of an earlier volume");
         repositoryHas("b", "db:failed-drill", "db");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
@@ -197,6 +199,10 @@ class BackupsTest {
         assertThat(fleet.file("b", "/var/lib/docker/volumes/db/skep-copy")).isEmpty();
         assertThat(run(0, "plan")).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
 
+        repositoryHas("b", "db:incomplete");
+        assertThat(run(0, "plan")).contains("None of them is good");
+
+        repositoryHas("b", "db");
         assertThat(run(0, "apply -replace=volume.db -auto-approve")).contains("Snapshots are not restored");
         run(0, "plan -detailed-exitcode");
     }
@@ -221,6 +227,23 @@ class BackupsTest {
         assertThat(run(0, "apply -auto-approve")).contains("\"outdated\" -> \"active\"");
 
         assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
+    }
+
+    @Test
+    void a_service_whose_volumes_are_backed_up_separately_draws_a_warning() throws IOException {
+        String service = """
+                service "pg" {
+                  image = "postgres:17"
+                  mount { source = volume.db.name  target = "/data" }
+                  mount { source = volume.files.name  target = "/wal" }
+                }
+                """;
+        assertThat(apply(TOPOLOGY + service)).doesNotContain("separately");
+
+        String backup =
+                "\"files\" {\n backup { repository = \"s3:https://s3.invalid/wal\"  password = var.password }\n";
+        assertThat(apply(TOPOLOGY.replace("\"files\" {", backup) + service))
+                .contains("Volumes of one service are backed up separately", "backup.db, backup.files");
     }
 
     @Test
@@ -258,11 +281,11 @@ class BackupsTest {
         assertThat(run(0, "rehearse")).contains("Volumes are not backed up");
     }
 
-    /** Lets a host list a snapshot with each tag, the oldest first. */
+    /** Lets a host list a snapshot with each list of tags, the oldest first. */
     private void repositoryHas(String host, String... tags) {
         String json = IntStream.range(0, tags.length)
-                .mapToObj(index -> "{\"id\":\"%08d\",\"time\":\"2020-01-0%dT00:00:00Z\",\"tags\":[\"%s\",\"series:7\"]}"
-                        .formatted(index, index + 1, tags[index]))
+                .mapToObj(index -> "{\"id\":\"%08d\",\"time\":\"2020-01-0%dT00:00:00Z\",\"tags\":[\"%s\"]}"
+                        .formatted(index, index + 1, tags[index].replace(",", "\",\"")))
                 .collect(Collectors.joining(",", "[", "]"));
         fleet.write(host, BackupType.SIMULATED_SNAPSHOTS, json);
     }

@@ -240,7 +240,7 @@ public final class ImpactView {
     private static List<Item> leftBehind(List<ServiceImpact> services) {
         return services.stream()
                 .map(service -> new Item(
-                        service.service() + ": " + String.join(", ", service.leftBehind()),
+                        service.service() + ": " + String.join(", ", service.stranded()),
                         service.effects().contains(ServiceImpact.Effect.REMOVE)
                                 ? "stays on its node, unused"
                                 : "a new task may start without it"))
@@ -271,6 +271,7 @@ public final class ImpactView {
                 case HOST ->
                     ofKind.size() == 1 ? "the machine and its disks" : ofKind.size() + " machines and their disks";
                 case LOCAL_VOLUMES -> "any data in these local volumes on those machines";
+                case ANONYMOUS_VOLUMES -> "Swarm removes it with the task's container";
                 case VOLUME -> "the data";
                 case CONTENT -> "any content that skep did not write";
                 case SECRET -> "the value, unless you have a copy";
@@ -278,7 +279,7 @@ public final class ImpactView {
                 case PROVIDER_RESOURCE ->
                     "skep cannot know what " + (ofKind.size() == 1 ? "it holds or serves" : "they hold or serve");
             };
-            if (kind == PermanentLoss.Kind.LOCAL_VOLUMES) {
+            if (kind == PermanentLoss.Kind.LOCAL_VOLUMES || kind == PermanentLoss.Kind.ANONYMOUS_VOLUMES) {
                 ofKind.forEach(loss ->
                         items.add(new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note)));
             } else {
