@@ -118,7 +118,11 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
         return Optional.of(byOriginal.values().stream()
                 .sorted(Comparator.comparing(Snapshot::time))
                 .map(each -> new Snapshot(
-                        each.id(), each.time().truncatedTo(ChronoUnit.SECONDS), each.quality(), each.series()))
+                        each.id(),
+                        each.time().truncatedTo(ChronoUnit.SECONDS),
+                        each.quality(),
+                        each.series(),
+                        each.atRest()))
                 .toList());
     }
 
@@ -147,7 +151,8 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
                         .filter(tag -> tag.matches(SERIES + "\\d{1,18}"))
                         .map(tag -> tag.substring(SERIES.length()))
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                tags.contains("at-rest"));
     }
 
     /** Fails with restic's message if a command of this class has failed. */

@@ -168,8 +168,11 @@ public record BackupSpec(
         return "The " + subject + " would be stored in clear. Take it from a variable with sensitive = true.";
     }
 
-    /** Returns a sentence, after a space, if a service may be unable to use the restored files themselves. */
-    public String describeDump() {
+    /** Returns a sentence, after a space, that says whether a database needs a snapshot's files or its dump. */
+    public String describeDump(Optional<Snapshot> snapshot) {
+        if (snapshot.filter(Snapshot::atRest).isPresent()) {
+            return " It was taken while no task ran, so its files are usable, and newer than any dump among them.";
+        }
         return command.isEmpty() || stop
                 ? ""
                 : " The files were copied while in use, so a database needs the dump that the backup's command wrote: see docs/guides/backups.md.";

@@ -11,8 +11,9 @@ import java.util.Optional;
  * One backup of a volume.
  *
  * @param series tells this volume's snapshots from those of an earlier volume of its name; empty if skep 0.3.0 created the volume
+ * @param atRest whether the backup's command was skipped, because nothing used the volume
  */
-public record Snapshot(String id, Instant time, Quality quality, String series) {
+public record Snapshot(String id, Instant time, Quality quality, String series, boolean atRest) {
 
     public static final String LATEST = "latest";
 
@@ -93,9 +94,19 @@ public record Snapshot(String id, Instant time, Quality quality, String series) 
                         .orElse("");
     }
 
+    private boolean isInFuture(Instant now) {
+        return time.isAfter(now.plus(Duration.ofHours(1)));
+    }
+
+    public String age(Instant now) {
+        return isInFuture(now)
+                ? "in the future"
+                : Wording.age(time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
+    }
+
     /** Returns a phrase such as {@code snapshot 1a2b3c4d of 2026-01-02T03:00:00Z, which is 5 hours old}. */
     public String describe(Instant now) {
-        return "snapshot " + id + " of " + time + ", which is " + Wording.age(Duration.between(time, now)) + " old"
+        return "snapshot " + id + " of " + time + ", which is " + age(now) + (isInFuture(now) ? "" : " old")
                 + (isGood() ? "" : " and " + quality.flaw);
     }
 }

@@ -37,7 +37,7 @@ run_dump() {
         if [ -n "$task" ] || [ -z "$(tasks --all --quiet)" ]; then break; fi
         sleep 5
     done
-    [ -n "$task" ] || { echo 'no task is running, so the volume is backed up without the command'; $stop || skipped=true; return; }
+    [ -n "$task" ] || { echo 'note: no task is running, so the volume is backed up without the command'; $stop || skipped=true; return; }
     echo "running the command in $task"
     record dumping "$now"
     run_command "the command in $task" dump
@@ -78,7 +78,7 @@ save() {
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
     began=$(date +%s)
-    try backup --host "$topology" --tag "$name:$reason$series" _data
+    try backup --host "$topology" --tag "$name:$reason$series$($skipped && echo ,at-rest)" _data
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
     resume || fail "the data is still in $root/volumes/$name/stopped"
@@ -110,12 +110,16 @@ back_up() { # [now]
     if [ $reason = empty ]; then
         find_newest "$name"
         [ -z "$newest" ] || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"
-        echo 'the volume has no files, so this snapshot does not count as a good one'
+        echo "warning: volume $name has no files, so this snapshot is not a good one. If a service should have written some, check its mount's target"
         record empty "$began"
     else
         retag "$snapshot" "$name:incomplete" "$name"
         record good "$began"
         erase empty
+        find_newest "$name"
+        # The hour allows for a local time that occurs twice.
+        [ "$taken" -le $(($(date +%s) + 3600)) ] ||
+            fail "snapshot $newest is dated in the future, so a restore would take it, and keep would remove this one. Correct the clock, or remove it with restic forget"
     fi
     if [ -n "$keep" ] && $skipped; then
         echo 'no snapshot is removed until the command has run'

@@ -71,8 +71,7 @@ reclassify() { # FROM TO
     mv "$run/log" "$run/check"
     retag "$newest" "$1" "$2"
     find_newest "$name"
-    taken=$(sed -n "s/^$newest  \(.\{19\}\).*/\1/p" "$run/log")
-    (run=${run%-drill} state=$backups; if [ -n "$newest" ]; then record good "$(date -d "$taken" +%s)"; else erase good; fi)
+    (run=${run%-drill} state=$backups; if [ -n "$newest" ]; then record good "$taken"; else erase good; fi)
     mv "$run/check" "$run/log"
 }
 
@@ -108,14 +107,17 @@ drill() { # [now]
     0)
         [ "$newest" = "$good" ] || reclassify "$name:failed-drill" "$name"
         record good "$now"
+        record proven "$newest"
         failure= ;;
     # These say that the check did not start or was killed, and nothing about the snapshot.
     12[4-7] | 137 | 143) [ $(($(date +%s) - began)) -lt "$seconds" ] || failure="the check did not end within $seconds seconds" ;;
     *)
         verdict=$failure
-        # A check that has never passed may itself be wrong.
+        # A check that has never passed may itself be wrong. One that has passed this snapshot now fails for another reason.
         passed=$(readlink "$state/good") || passed=0
-        if [ "$newest" = "$good" ] && [ "$passed" -ge "$(date -r "$0" +%s)" ]; then reclassify "$name" "$name:failed-drill"; fi
+        if [ "$newest" = "$good" ] && [ "$passed" -ge "$(date -r "$0" +%s)" ] && [ "$newest" != "$(readlink "$state/proven")" ]; then
+            reclassify "$name" "$name:failed-drill"
+        fi
         failure=$verdict ;;
     esac
 }

@@ -28,6 +28,8 @@ finish() {
 begin() { # [now]
     failure='its credentials are missing' manual=false wait=3600
     [ "${1:-}" != now ] || { manual=true; export RESTIC_PROGRESS_FPS=0.1; }
+    # The user's command may print anything.
+    chmod 700 "$run"
     : > "$run/log"
     trap finish EXIT
     trap 'fail "it was interrupted"' HUP INT TERM PIPE
@@ -79,19 +81,21 @@ try() {
     while logged in_repository "$@"; judge "$1"; [ "$status" != 0 ]; do
         [ "$status" != 3 ] || [ "$1" != backup ] || fail 'the snapshot is incomplete, because some files could not be read'
         if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
-            fail "restic $1: $({ grep -E '^Fatal|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
+            fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
         fi
         sleep $((3 + $$ % 10))
         logged in_repository unlock
     done
 }
 
-# Sets $newest to the ID of the newest snapshot of this series that has one of these tags, if any.
+# Sets $newest to the ID of the newest snapshot of this series that has one of these tags, if any, and $taken to its time.
 find_newest() {
     try snapshots --no-lock --compact --host "$topology" $(for tag; do echo "--tag=$tag$series"; done) > /dev/null
     # restic exits with 0 if it cannot read a snapshot, which may be the newest.
     ! unread=$(grep -E 'could not load snapshot|^Ignoring' "$run/log") || fail "restic: $(echo "$unread" | head -n 1 | cut -c 1-300)"
     newest=$(sed -n 's/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log" | tail -n 1)
+    taken=$(sed -n 's/^[0-9a-f]\{8\}  \(.\{19\}\).*/\1/p' "$run/log" | tail -n 1)
+    [ -z "$newest" ] || taken=$(date -d "$taken" +%s)
 }
 
 # This needs the repository alone, and gives the snapshot a new ID. restic exits with 0 even if it could not write the snapshot, and

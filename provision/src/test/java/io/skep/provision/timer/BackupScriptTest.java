@@ -153,6 +153,16 @@ class BackupScriptTest {
     }
 
     @Test
+    void a_snapshot_from_the_future_pushes_out_nothing() throws Exception {
+        install(Entries.NONE.with("keep", Entries.NONE.with("last", Values.number(1))));
+        stubRestic(":");
+        run("sed -i s/2020-/2079-/ restic");
+
+        assertThat(failure()).startsWith("snapshot 5e6f7a8b is dated in the future");
+        assertThat(directory.resolve("forgot")).doesNotExist();
+    }
+
+    @Test
     void a_snapshot_whose_tags_did_not_change_is_not_good() throws Exception {
         install(Entries.NONE);
         shell.stub("restic", "[ $1 != backup ] || echo snapshot 1a2b3c4d saved");
@@ -257,7 +267,7 @@ class BackupScriptTest {
     @Test
     void a_failure_or_a_signal_returns_the_data_and_prunes_nothing() throws Exception {
         install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
-        run(BackupRecord.seedCommand("db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "")))
+        run(BackupRecord.seedCommand("db", List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false)))
                 .line());
         for (Map.Entry<String, String> fault : Map.of(
                         "exit 3",

@@ -73,7 +73,7 @@ final class RestoreDiagnostics {
                                 + Snapshot.describePassedOver(survey.snapshots().getOrDefault(volume, List.of()))
                                 + BackupSpec.of(context.spec(volume.as(Kinds.BACKUP))
                                                 .orElse(Entries.NONE))
-                                        .describeDump())
+                                        .describeDump(survey.newestSnapshot(volume)))
                 .withHint("To start with an empty volume instead, use -replace=" + Command.quote(volume.toString())
                         + ".");
     }

@@ -103,8 +103,10 @@ public record VolumesView(Instant now) {
         snapshots.forEach(snapshot -> table.addRow(
                 snapshot.id(),
                 snapshot.time().toString(),
-                age(snapshot.time()),
-                snapshot.quality().word() + (snapshot.rank() < latest ? " (earlier volume)" : "")));
+                snapshot.age(now),
+                snapshot.quality().word()
+                        + (snapshot.atRest() ? " (at rest)" : "")
+                        + (snapshot.rank() < latest ? " (earlier volume)" : "")));
         return table.isEmpty() ? "The volume has no snapshots." : table.render().stripTrailing();
     }
 
@@ -116,7 +118,8 @@ public record VolumesView(Instant now) {
                                 .with("id", snapshot.id())
                                 .with("time", snapshot.time().toString())
                                 .with("status", snapshot.quality().word())
-                                .with("series", snapshot.rank())));
+                                .with("series", snapshot.rank())
+                                .with("at_rest", snapshot.atRest())));
     }
 
     public static String listJson(List<VolumeUsage> volumes) {

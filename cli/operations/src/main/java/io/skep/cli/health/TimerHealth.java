@@ -61,6 +61,14 @@ public record TimerHealth(Cron schedule, Optional<BackupRecord> record, Optional
                     "",
                     Problem.manual("Check the connection to " + host.label() + ".")));
         }
+        if (foundNoFiles() && missed.isEmpty()) {
+            return Optional.of(Problem.warning(
+                    "backup",
+                    subject,
+                    "The last backup of volume " + volume + " found no files",
+                    "",
+                    Problem.manual("If a service should have written some, check its mount's target.", again)));
+        }
         return missed.map(due -> Problem.warning(
                 "backup",
                 subject,

@@ -47,10 +47,24 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     /** A restore, and the sentences that say what it does. */
     public record Restore(Step step, Snapshot snapshot, String preview) {}
 
-    /** Finds a declared volume of the state by its address, its name or its label. */
+    /** Finds a declared volume of the state, or else of the topology, by its address, its name or its label. */
     public static VolumeBackups of(ReadContext context, State state, Topology topology, String name)
             throws InterruptedException {
-        List<VolumeHealth> volumes = VolumeHealth.readAll(state, context);
+        // The snapshots of a rebuilt cluster are needed before its volumes exist.
+        List<VolumeHealth> volumes = Stream.concat(
+                        VolumeHealth.readAll(state, context).stream(),
+                        topology.resources().values().stream()
+                                .filter(resource -> resource.address().is(Kinds.VOLUME))
+                                .flatMap(resource -> LocalVolumeSpec.ifLocal(resource.spec())
+                                        .map(local -> new VolumeHealth(
+                                                resource.address(),
+                                                local.name(),
+                                                local.hostAddress(),
+                                                Status.UNDECLARED,
+                                                Optional.empty(),
+                                                Optional.empty()))
+                                        .stream()))
+                .toList();
         VolumeHealth volume = Stream.concat(
                         volumes.stream()
                                 .filter(each -> each.address().toString().equals(name)),
@@ -61,7 +75,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                                                 each.address().dashedName().equals(name))))
                 .findFirst()
                 .orElseThrow(() -> new UserError(
-                        "The state has no declared volume named " + name + ".", NextStep.skep("volume", "list")));
+                        "There is no declared volume named " + name + ".", NextStep.skep("volume", "list")));
         Address backup = volume.address().as(Kinds.BACKUP);
         Entries spec = state.resource(backup)
                 .map(ResourceState::spec)
@@ -154,7 +168,13 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 .filter(_ -> lost)
                 .map(LocalVolumeSpec::hostAddress)
                 .orElse(volume.host());
-        if (volume.status() == Status.UNREACHABLE) {
+        if (state.resource(volume.address()).isEmpty()) {
+            throw new UserError(
+                    "Volume " + volume.name() + " does not exist yet.",
+                    NextStep.manual(
+                            "To read a snapshot first, restore it with -to. The plan offers to restore the newest good one."),
+                    NextStep.skep("apply"));
+        } else if (volume.status() == Status.UNREACHABLE) {
             throw new UserError(
                     "The present data of volume " + volume.name() + " on " + host.label() + " cannot be reached.",
                     NextStep.skep("status"));
@@ -179,7 +199,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 snapshot,
                 "Volume " + volume.name() + " on " + host.label() + " will be restored from "
                         + describe(snapshot, snapshots, id)
-                        + BackupSpec.of(spec).describeDump() + "\n"
+                        + BackupSpec.of(spec).describeDump(Optional.of(snapshot)) + "\n"
                         + (services.isEmpty()
                                 ? "No service mounts it.\n"
                                 : Wording.list(services, services.size())
@@ -219,7 +239,9 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                 new RestoreVolume(volume.address(), host, spec, snapshot.id(), name),
                 snapshot,
                 "The new volume " + name + " on " + host.label() + " will be restored from "
-                        + describe(snapshot, snapshots, id) + "\nVolume " + volume.name()
+                        + describe(snapshot, snapshots, id)
+                        + (snapshot.atRest() ? BackupSpec.of(spec).describeDump(Optional.of(snapshot)) : "")
+                        + "\nVolume " + volume.name()
                         + " and its services are not touched. skep does not manage the new volume, so remove it yourself.");
     }
 }

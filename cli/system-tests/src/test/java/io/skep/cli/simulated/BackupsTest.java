@@ -119,6 +119,11 @@ class BackupsTest {
                 .containsPattern("skep_backup_late\\{[^}]*} 1")
                 .containsPattern("skep_backup_failed\\{[^}]*} 0");
 
+        fleet.write("b", STATE + "empty", Long.toString(clock.now().getEpochSecond()));
+        assertThat(run(0, "status"))
+                .contains("The last backup of volume db found no files")
+                .doesNotContain("late");
+
         for (int round = 0; round < 2; round++) {
             fleet.write("b", STATE + "failure", "restic backup: no space");
             assertThat(run(0, "status")).contains("The last backup of volume db failed: restic backup: no space");
@@ -178,6 +183,8 @@ class BackupsTest {
 
         repositoryHas("b", "db,series:7", "db,series:8", "db,series:8", "db,series:7");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000002", "is of an earlier volume");
+        repositoryHas("b", "db,at-rest");
+        assertThat(run(1, "volume restore db -to=copy")).contains("newer than any dump");
         repositoryHas("b", "db:failed-drill", "db");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
@@ -197,6 +204,7 @@ class BackupsTest {
 
         assertThat(run(6, "apply unaware.plan")).contains("volume db was not created empty", "-replace=volume.db");
         assertThat(fleet.file("b", "/var/lib/docker/volumes/db/skep-copy")).isEmpty();
+        assertThat(run(0, "volume snapshots db")).contains("00000000");
         assertThat(run(0, "plan")).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
 
         repositoryHas("b", "db:incomplete");
