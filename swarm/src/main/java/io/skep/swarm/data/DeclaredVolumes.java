@@ -1,5 +1,6 @@
 package io.skep.swarm.data;
 
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -50,10 +51,11 @@ public final class DeclaredVolumes {
                 .toList();
         return volumes.isEmpty()
                 ? topology
-                : topology.with(new DeclaredVolumes(topology.resources(), diagnostics).complete(volumes));
+                : topology.with(new DeclaredVolumes(topology.resources(), diagnostics)
+                        .complete(volumes, topology.directives()));
     }
 
-    private SortedMap<Address, Resource> complete(List<Resource> volumes) {
+    private SortedMap<Address, Resource> complete(List<Resource> volumes, Directives directives) {
         for (Resource volume : volumes) {
             LocalVolumeSpec spec = LocalVolumeSpec.of(volume.spec());
             Resource other = byName.put(spec.name(), volume);
@@ -77,7 +79,7 @@ public final class DeclaredVolumes {
         }
         services().forEach(this::constrain);
         volumes.forEach(this::checkBackupUsers);
-        VolumePrograms.add(resources, volumes);
+        VolumePrograms.add(resources, volumes, directives);
         return resources;
     }
 

@@ -74,6 +74,9 @@ public final class VolumeBlock implements BlockType {
 
     @Override
     public List<List<String>> specPaths(String kind, List<String> path) {
+        if (path.getFirst().equals("." + Kinds.HOST)) {
+            return List.of(path);
+        }
         boolean ofBackup = path.getFirst().equals("." + Kinds.BACKUP);
         return ofBackup != kind.equals(Kinds.BACKUP) ? List.of() : List.of(path.subList(ofBackup ? 1 : 0, path.size()));
     }

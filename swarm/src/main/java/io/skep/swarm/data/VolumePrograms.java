@@ -1,6 +1,8 @@
 package io.skep.swarm.data;
 
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
@@ -19,13 +21,13 @@ import java.util.stream.Stream;
 /** Derives the host settings that install rsync and restic for declared volumes. */
 final class VolumePrograms {
 
-    private static final Address RSYNC = Address.of(Kinds.PACKAGE, "skep_rsync");
+    private static final Address RSYNC = Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE);
     private static final Address RESTIC = Address.of(Kinds.PACKAGE, "skep_restic");
 
     private VolumePrograms() {}
 
     /** Adds the settings to the resources, and makes the volumes' backups depend on restic. */
-    static void add(SortedMap<Address, Resource> resources, List<Resource> volumes) {
+    static void add(SortedMap<Address, Resource> resources, List<Resource> volumes, Directives directives) {
         List<Resource> backedUp = volumes.stream()
                 .filter(volume -> resources.containsKey(volume.address().as(Kinds.BACKUP)))
                 .toList();
@@ -35,8 +37,11 @@ final class VolumePrograms {
         if (backedUp.isEmpty()) {
             return;
         }
+        // A volume whose host is ignored can be on any node.
         Stream<String> hosts = backedUp.stream()
-                .map(volume -> LocalVolumeSpec.of(volume.spec()).hostAddress().toString());
+                .map(volume -> ignoresHost(directives.lifecycle(volume.address()))
+                        ? "role=worker"
+                        : LocalVolumeSpec.of(volume.spec()).hostAddress().toString());
         install(
                 resources,
                 RESTIC,
@@ -55,6 +60,10 @@ final class VolumePrograms {
                 return new Resource(address, backup.spec(), dependencies, backup.location());
             });
         }
+    }
+
+    private static boolean ignoresHost(Lifecycle lifecycle) {
+        return lifecycle.ignoresAll() || lifecycle.ignoredPaths().contains(List.of("." + Kinds.HOST));
     }
 
     /** Returns whether this is the resource that installs rsync or restic on a host. */

@@ -166,6 +166,9 @@ class BackupsOnHostsTest {
                 chmod +x /usr/local/bin/restic
                 systemd-run --quiet --unit held sh /etc/skep/timers/volume-db.backup now""");
         Await.that("the backup holds the data").until(() -> shell(lab, "ls /srv"), files -> files.contains("held"));
+        assertThat(skep.run("apply", "-replace=backup.db", "-auto-approve", PASSWORD)
+                        .text())
+                .contains("volume-db.backup is running");
         shell(lab, "systemctl restart docker");
         for (String service : List.of("db-true", "db-false")) {
             Await.that(service + " has tried to start")
@@ -175,9 +178,6 @@ class BackupsOnHostsTest {
         }
         assertThat(shell(lab, TASKS)).isEmpty();
         assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
-        assertThat(skep.run("apply", "-replace=backup.db", "-auto-approve", PASSWORD)
-                        .text())
-                .contains("volume-db.backup is running");
 
         shell(lab, "systemctl kill --signal KILL held; rm /usr/local/bin/restic");
 

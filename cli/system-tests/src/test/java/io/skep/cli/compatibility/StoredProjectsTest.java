@@ -54,6 +54,16 @@ class StoredProjectsTest {
     }
 
     @Test
+    void a_saved_plan_of_format_4_opens_with_its_targets() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-4.json"), project.file("next.plan"));
+
+        assertThat(project.json("show", "-json", "next.plan").path("resource_changes"))
+                .extracting(change -> change.path("address").asString())
+                .containsExactly("host.a[1]");
+    }
+
+    @Test
     void a_saved_plan_of_format_3_keeps_its_forecast() throws Exception {
         Project project = new Project(target);
         Files.copy(Path.of("src/test/resources/formats/plan-3.json"), project.file("next.plan"));

@@ -255,6 +255,26 @@ class BackupsTest {
     }
 
     @Test
+    void the_backup_stays_with_a_volume_whose_host_is_ignored() throws IOException {
+        String ignoring =
+                TOPOLOGY.replace("host = host.b\n", "host = host.a\n lifecycle { ignore_changes = [host] }\n");
+
+        assertThat(apply(ignoring)).contains("No changes");
+    }
+
+    @Test
+    void a_targeted_move_to_a_new_host_installs_rsync_there() throws IOException {
+        Files.writeString(
+                directory.resolve("main.hcl"),
+                TOPOLOGY.replace("host = host.b\n", "host = host.c\n")
+                        + "host \"c\" {\n driver \"simulated\" {}\n engine {}\n swarm { role = \"worker\" }\n}\n");
+
+        run(0, "apply -target=volume.db -auto-approve");
+
+        assertThat(run(0, "state list")).contains("package.skep_rsync[\"c\"]");
+    }
+
+    @Test
     void mistaken_arguments_are_explained() {
         Map.of(
                         "backup nope", "no declared volume named nope",

@@ -80,6 +80,7 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry(
                     "volume.backup.environment", List.of("{ A = \"" + CanaryField.CANARY + "\" }", "{ B = \"it's\" }")),
             Map.entry("volume.backup.schedule", List.of("\"0 3 * * *\"", "\"@hourly\"")),
+            Map.entry("volume.backup.drill.schedule", List.of("\"0 4 * * 0\"", "\"@daily\"")),
             Map.entry("volume.backup.time_zone", List.of("\"Europe/Berlin\"", "\"Asia/Tokyo\"")),
             Map.entry("volume.backup.keep", List.of("{ daily = 7 }", "{ last = 2, weekly = 4 }")),
             Map.entry(
@@ -200,12 +201,12 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
 
     /** Returns the field's key for messages and for the tables above, such as {@code network.pool.gateway}. */
     String key() {
-        return keyOf(attribute);
+        return keyOf(enclosingBlocks, attribute);
     }
 
-    private String keyOf(Attribute each) {
+    private String keyOf(List<Nested> blocks, Attribute each) {
         String key = kind + "."
-                + enclosingBlocks.stream().map(block -> block.name() + ".").collect(Collectors.joining()) + each.name();
+                + blocks.stream().map(block -> block.name() + ".").collect(Collectors.joining()) + each.name();
         // These blocks of a host are resources of their own.
         return key.replace("host.swarm.", "node.").replace("host.legacy_swarm.", "legacy_swarm.");
     }
@@ -289,9 +290,10 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
         if (custom != null) {
             return custom;
         }
+        List<Nested> path = enclosingBlocks.subList(0, enclosingBlocks.indexOf(block) + 1);
         return block.schema().attributes().stream()
                 .filter(each -> each.required() && !each.equals(attribute))
-                .map(each -> each.name() + " = " + sampleValue(keyOf(each), each, 0) + "\n")
+                .map(each -> each.name() + " = " + sampleValue(keyOf(path, each), each, 0) + "\n")
                 .collect(Collectors.joining());
     }
 

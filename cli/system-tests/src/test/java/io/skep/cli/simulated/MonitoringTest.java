@@ -45,6 +45,7 @@ class MonitoringTest {
               backup {
                 repository = "s3:https://s3.example.org/backups"
                 password   = sensitive(file("password"))
+                drill { command = ["true"] }
               }
             }
             network "back" { subnet = "10.20.0.0/28" }
@@ -57,6 +58,10 @@ class MonitoringTest {
               image    = "tool:1"
               mode     = "replicated-job"
               schedule = "@daily"
+              mount {
+                source = volume.db.name
+                target = "/data"
+              }
             }
             """;
 
@@ -92,9 +97,10 @@ class MonitoringTest {
                 .replace("{}", "");
     }
 
-    /** Also runs the job and a backup, so that every metric has a sample. */
+    /** Also runs the job, a backup and a drill, so that every metric has a sample. */
     private void causeDrift() {
         world.write("a", "/var/lib/skep/timers/volume-db.backup/good", "1767225600");
+        world.write("a", "/var/lib/skep/timers/volume-db.backup-drill/good", "1767225600");
         for (FakeSwarm swarm : world.swarms()) {
             TimersTest.start(swarm, "report");
             swarm.objects("services").stream()

@@ -140,7 +140,23 @@ final class TargetSelection {
                 }
             }
         }
+        if (selected.stream()
+                .anyMatch(address -> address.is(Kinds.VOLUME) && changes.get(address) instanceof Change.Update)) {
+            allAddresses.stream()
+                    .filter(address -> installsRsync(address, selected))
+                    .toList()
+                    .forEach(selected::add);
+        }
         return selected;
+    }
+
+    /** A move needs rsync on any node that it passes, but depends on none of them. So this selects no further change. */
+    private boolean installsRsync(Address address, SortedSet<Address> selected) {
+        return address.block().equals(Address.of(Kinds.PACKAGE, Kinds.RSYNC_PACKAGE))
+                && changes.get(address) instanceof Change.Create
+                && inputs.desired(address).stream()
+                        .flatMap(resource -> resource.dependencies().stream())
+                        .allMatch(needed -> selected.contains(needed) || changes.get(needed) instanceof Change.NoOp);
     }
 
     /** Selects everything but the excluded resources. Their dependencies may still be updated, but not destroyed. */
