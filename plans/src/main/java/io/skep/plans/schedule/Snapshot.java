@@ -22,7 +22,9 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
         EMPTY("empty", "has no files"),
         INCOMPLETE("incomplete", "is incomplete"),
         GOOD("good", ""),
-        FAILED_DRILL("failed-drill", "failed its drill");
+        FAILED_DRILL("failed-drill", "failed its drill"),
+        /** No tag says this: the snapshot is good, but of a later series than the volume's own. */
+        OTHER_VOLUME("other-volume", "is of another volume of this name, as in a second cluster");
 
         private final String word;
         private final String flaw;
@@ -49,6 +51,11 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
     /** Returns the series as a number, which is higher for a later volume. */
     public long rank() {
         return series.isEmpty() ? 0 : Long.parseLong(series);
+    }
+
+    /** Returns this snapshot as it counts for a volume of the given series. */
+    public Snapshot forSeries(long own) {
+        return isGood() && rank() > own ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest) : this;
     }
 
     /** Returns whether there is anything to restore, though it may not be good. */

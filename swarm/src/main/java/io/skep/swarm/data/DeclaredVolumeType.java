@@ -27,6 +27,7 @@ import io.skep.swarm.volume.VolumeType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,7 +81,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                     copy.host(),
                     name,
                     location.isActive() ? Status.ACTIVE : outdated ? Status.OUTDATED : Status.INACTIVE,
-                    VolumeOutputs.toStored(context, copy, location.generation()));
+                    VolumeOutputs.toStored(
+                            context,
+                            copy,
+                            Objects.requireNonNull(location.answers().get(copy))));
             return location.isUnkept()
                     ? new Observed.Present(
                             present.values().with(LocalVolumeSpec.KEEPER, Values.text("missing")), present.outputs())
@@ -258,15 +262,22 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         }
         LocalVolumeSpec before = LocalVolumeSpec.of(delete.before());
         Address host = before.hostAddress();
-        boolean goesWithMachine = switch (context.change(host)) {
-            case Change.Delete machine -> !isGeneric(machine.before());
-            case Change.Replace machine -> !isGeneric(machine.before());
-            default -> VolumeRoutes.isLost(context, delete.address());
-        };
+        boolean goesWithMachine =
+                (context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace)
+                        ? losesMachine(context, host)
+                        : VolumeRoutes.isLost(context, delete.address());
         return Stream.of(false, true)
                 .limit(goesWithMachine ? 1 : 2)
                 .<Step>map(erase -> new RemoveLocalVolume(delete.address(), host, before.name(), erase))
                 .toList();
+    }
+
+    static boolean losesMachine(PlanContext context, Address host) {
+        return switch (context.change(host)) {
+            case Change.Delete machine -> !isGeneric(machine.before());
+            case Change.Replace machine -> !isGeneric(machine.before());
+            default -> false;
+        };
     }
 
     private static boolean isGeneric(Entries host) {

@@ -105,7 +105,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
             new VolumeMove(context, locations, host).run(!fields.parked(), fields.unawaited());
         }
         VolumeCopy copy = VolumeCopy.on(context, host, fields.volumes().getOrDefault(address.toString(), ""));
-        return VolumeOutputs.toStored(context, copy, copy.read(context).generation());
+        return VolumeOutputs.toStored(context, copy, copy.read(context));
     }
 
     private void requireNoSnapshot(ApplyContext context, BackupSpec backup)

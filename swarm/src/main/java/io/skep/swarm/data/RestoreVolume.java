@@ -74,7 +74,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         } else {
             replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
         }
-        return VolumeOutputs.toStored(context, copy, copy.read(context).generation());
+        return VolumeOutputs.toStored(context, copy, copy.read(context));
     }
 
     private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
@@ -135,8 +135,10 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
     private Snapshot download(ApplyContext context, VolumeCopy copy) throws RemoteException, InterruptedException {
         BackupSpec spec = BackupSpec.of(context.resolve(backup));
         NextStep list = NextStep.skep("volume", "snapshots", spec.volume());
-        List<Snapshot> snapshots =
-                BackupRepository.on(context, spec, host).snapshots(context).orElse(List.of());
+        List<Snapshot> snapshots = VolumeOutputs.of(context.outputs(address))
+                .judge(BackupRepository.on(context, spec, host)
+                        .snapshots(context)
+                        .orElse(List.of()));
         Snapshot chosen = Snapshot.select(snapshots, snapshot)
                 .orElseThrow(() -> new RemoteException(
                                 host.label() + " finds no "

@@ -42,6 +42,11 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         return ROOT + name + "/unkept";
     }
 
+    /** Returns the path of the file that names a volume's series of snapshots. Simulated volumes have none unless it is written. */
+    public static String seriesFile(String name) {
+        return ROOT + name + "/skep-series";
+    }
+
     private static String marker(String name) {
         return ROOT + name + "/skep-copy";
     }
@@ -118,7 +123,10 @@ public record SimulatedVolumes(Disk files, Function<String, Optional<Disk>> peer
         Optional<String> data = files.read(dataFile(name));
         String answer = files.read(marker(name))
                 .map(generation -> "=generation " + generation + "\n"
-                        + (files.read(unkeptFile(name)).isPresent() ? "=unkept \n" : ""))
+                        + (files.read(unkeptFile(name)).isPresent() ? "=unkept \n" : "")
+                        + files.read(seriesFile(name))
+                                .map(series -> "=series " + series + "\n")
+                                .orElse(""))
                 .orElseGet(() -> data.map(text -> "=driver local\n" + (text.isEmpty() ? "" : "=unmarked \n"))
                         .orElse(""));
         return !measure

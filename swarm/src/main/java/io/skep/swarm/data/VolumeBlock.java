@@ -6,6 +6,8 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The {@code volume} block. With a {@code host} it declares a local volume and its backups, and with a {@code driver} a cluster volume. */
 public final class VolumeBlock implements BlockType {
@@ -76,6 +79,14 @@ public final class VolumeBlock implements BlockType {
     public List<List<String>> specPaths(String kind, List<String> path) {
         if (path.getFirst().equals("." + Kinds.HOST)) {
             return List.of(path);
+        }
+        if (kind.equals(Kinds.BACKUP) && path.equals(List.of("." + Kinds.BACKUP))) {
+            // The resource also has the volume's host, which it must follow.
+            return Stream.concat(
+                            BackupSpec.BLOCK.attributes().stream().map(Attribute::name),
+                            BackupSpec.BLOCK.blocks().stream().map(Nested::name))
+                    .map(field -> List.of("." + field))
+                    .toList();
         }
         boolean ofBackup = path.getFirst().equals("." + Kinds.BACKUP);
         return ofBackup != kind.equals(Kinds.BACKUP) ? List.of() : List.of(path.subList(ofBackup ? 1 : 0, path.size()));

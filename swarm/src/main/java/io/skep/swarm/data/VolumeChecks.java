@@ -92,6 +92,13 @@ public final class VolumeChecks implements PlanCheck {
     }
 
     private static Diagnostic describeForgetting(PlanContext context, Address volume, LocalVolumeSpec before) {
+        if (DeclaredVolumeType.losesMachine(context, before.hostAddress()) && !VolumeRoutes.isLost(context, volume)) {
+            return error(
+                    "Volume would be lost with its host",
+                    "A removed block keeps " + volume + ", but this plan destroys "
+                            + before.hostAddress().label() + ", which has its data.",
+                    "Keep the host, or move the volume first. To give up the data, delete the removed block.");
+        }
         boolean backedUp = context.change(volume.as(Kinds.BACKUP)) instanceof Change.Forget;
         return Diagnostic.warning(
                         "Volume is no longer managed",

@@ -3,9 +3,11 @@ package io.skep.swarm.data;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,8 +15,9 @@ import java.util.Optional;
  *
  * @param holderId the driver's ID of the holder, which tells a machine without an engine from a new one
  * @param generation 0 unless the volume has held data that is still wanted
+ * @param series the series of its snapshots; 0 if skep 0.3.0 created it
  */
-record VolumeOutputs(Optional<String> holder, String holderId, long generation) {
+record VolumeOutputs(Optional<String> holder, String holderId, long generation, long series) {
 
     static final Entries RELEASED = Entries.NONE.with("generation", Values.number(0));
 
@@ -28,15 +31,23 @@ record VolumeOutputs(Optional<String> holder, String holderId, long generation) 
         return Entries.NONE.with("name", Values.text(name)).with("volume_id", Values.text(name));
     }
 
-    static Entries toStored(ReadContext context, VolumeCopy copy, long generation) {
-        return named(copy.name())
+    static Entries toStored(ReadContext context, VolumeCopy copy, VolumeCopy.Answer answer) {
+        Entries named = named(copy.name());
+        return (answer.has("series") ? named.with("series", Values.number(answer.number("series"))) : named)
                 .with("holder", Values.text(copy.host().toString()))
                 .with("holder_id", Values.text(idOf(context, copy.host())))
-                .with("generation", Values.number(generation));
+                .with("generation", Values.number(answer.generation()));
     }
 
     static String idOf(ReadContext context, Address host) {
         return HostOutputs.of(context.outputs(host)).id().orElse("");
+    }
+
+    /** A volume that has held data has no use for the snapshots that a copy of its cluster takes. */
+    List<Snapshot> judge(List<Snapshot> snapshots) {
+        return generation == 0
+                ? snapshots
+                : snapshots.stream().map(each -> each.forSeries(series)).toList();
     }
 
     Optional<Address> holderAddress() {

@@ -24,7 +24,7 @@ public final class VolumeSnapshots {
      *
      * @param spec has its secrets
      */
-    public static List<Snapshot> list(ReadContext context, BackupSpec spec)
+    public static List<Snapshot> list(ReadContext context, Address volume, BackupSpec spec)
             throws RemoteException, InterruptedException {
         List<Address> hosts = Stream.concat(
                         Stream.of(Address.parseReference(Kinds.HOST, spec.host())),
@@ -39,7 +39,7 @@ public final class VolumeSnapshots {
                 Optional<List<Snapshot>> snapshots =
                         BackupRepository.on(context, spec, host).snapshots(context);
                 if (snapshots.isPresent()) {
-                    return snapshots.get();
+                    return VolumeOutputs.of(context.outputs(volume)).judge(snapshots.get());
                 }
                 failures.add(host.label() + " finds no repository");
             } catch (RemoteException e) {

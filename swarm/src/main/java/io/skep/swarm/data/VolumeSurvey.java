@@ -92,7 +92,7 @@ record VolumeSurvey(
                         && Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED)
                                 .contains(LocalVolumeSpec.of(present.values()).status()))) {
             try {
-                snapshots.put(volume, VolumeSnapshots.list(context, BackupSpec.of(backup)));
+                snapshots.put(volume, VolumeSnapshots.list(context, volume, BackupSpec.of(backup)));
             } catch (RemoteException e) {
                 failures.put(volume, ErrorText.of(e));
             }

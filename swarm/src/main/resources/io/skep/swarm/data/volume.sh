@@ -215,8 +215,8 @@ read | measure)
         say unkept
     fi
     if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
-    [ "$action" = measure ] || exit 0
     say_each series "$(readlink "$volume/skep-series")"
+    [ "$action" = measure ] || exit 0
     say size "$(bytes "$volume")"
     say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming")))
     say_each user "$(users)"

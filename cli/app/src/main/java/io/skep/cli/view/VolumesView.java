@@ -98,7 +98,11 @@ public record VolumesView(Instant now) {
     }
 
     public String snapshots(List<Snapshot> snapshots) {
-        long latest = snapshots.stream().mapToLong(Snapshot::rank).max().orElse(0);
+        long latest = snapshots.stream()
+                .filter(Snapshot::isGood)
+                .mapToLong(Snapshot::rank)
+                .max()
+                .orElse(0);
         Table table = new Table("SNAPSHOT", "TIME", "AGE", "STATUS");
         snapshots.forEach(snapshot -> table.addRow(
                 snapshot.id(),

@@ -133,7 +133,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
     /** Returns the snapshots, oldest first. */
     public List<Snapshot> snapshots(DeferredValues values) throws InterruptedException {
         try {
-            return VolumeSnapshots.list(context, BackupSpec.of(values.reveal(spec)));
+            return VolumeSnapshots.list(context, volume.address(), BackupSpec.of(values.reveal(spec)));
         } catch (RemoteException e) {
             throw new UserError(
                     "Volume " + volume.name() + ": " + e.getMessage(),

@@ -122,8 +122,7 @@ class BackupsOnHostsTest {
 
             skep.succeed("state", "rm", "backup.db");
             assertThat(skep.succeed("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD))
-                    .as("its own snapshots are not taken for those of an earlier volume")
-                    .doesNotContain("earlier volume");
+                    .contains("snapshots of an earlier volume db", "skep volume snapshots db");
             Await.that("the timer has cleared the failure")
                     .within(Duration.ofMinutes(3))
                     .until(

@@ -181,6 +181,10 @@ class BackupsTest {
                 .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
 
+        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8");
+        run(0, "apply -refresh-only -auto-approve");
+        repositoryHas("b", "db,series:8", "db,series:9");
+        assertThat(run(1, "volume restore db")).contains("from snapshot 00000000", "is of another volume");
         repositoryHas("b", "db,series:7", "db,series:8", "db,series:8", "db,series:7");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000002", "is of an earlier volume");
         repositoryHas("b", "db,at-rest");
@@ -189,7 +193,7 @@ class BackupsTest {
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
         fleet.vanish("b");
-        repositoryHas("a", "db", "db:incomplete");
+        repositoryHas("a", "db,series:8", "db,series:9", "db:incomplete");
         assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000000");
         repositoryHas("a", "db:incomplete");
         assertThat(run(8, "plan -replace=volume.files")).contains("no good snapshot", "is incomplete");
@@ -260,6 +264,26 @@ class BackupsTest {
                 TOPOLOGY.replace("host = host.b\n", "host = host.a\n lifecycle { ignore_changes = [host] }\n");
 
         assertThat(apply(ignoring)).contains("No changes");
+    }
+
+    @Test
+    void a_backup_whose_settings_are_ignored_still_follows_its_volume() throws IOException {
+        apply(TOPOLOGY.replace("host = host.b\n", "host = host.a\n lifecycle { ignore_changes = [backup] }\n"));
+
+        assertThat(fleet.file("a", STATE + "environment")).isPresent();
+        assertThat(fleet.file("b", STATE + "environment")).isEmpty();
+    }
+
+    @Test
+    void a_volume_is_not_forgotten_in_the_plan_that_destroys_its_host() throws IOException {
+        Files.writeString(
+                directory.resolve("main.hcl"),
+                TOPOLOGY.substring(0, TOPOLOGY.indexOf("host \"b\""))
+                        + "removed {\n from = volume.db\n lifecycle { destroy = false }\n}\n");
+
+        assertThat(run(8, "plan"))
+                .contains("Volume would be lost with its host")
+                .doesNotContain("stays on b");
     }
 
     @Test
