@@ -73,11 +73,6 @@ file_remove() {
     [ -e "$rec" ] || return 0
     undo_record
     if ! belongs_to_others "$path"; then
-        if is_regular "$path" && is_regular "$rec/earlier"; then
-            if keeps owner; then chown "$(stat -c %u "$path")" "$rec/earlier"; fi
-            if keeps group; then chgrp "$(stat -c %g "$path")" "$rec/earlier"; fi
-            if keeps mode; then chmod "$(stat -c %a "$path")" "$rec/earlier"; fi
-        fi
         release_file "$path"
     else
         spare_displaced "$path"

@@ -101,7 +101,7 @@ back_up() { # [now]
     case $(readlink "$volume/skep-copy") in [1-9]*) ;; *) fail 'this host has no complete copy of the volume' ;; esac
     [ ! -L "$volume/_data" ] || fail "$root/volumes/$name/_data is a symbolic link, and restic would save only the link. Put the files there, or move the engine's data_root"
     read_series
-    try unlock
+    unlock
     cd -P "$volume" || exit
     if $dumps; then run_dump; fi
     save

@@ -90,7 +90,7 @@ drill() { # [now]
     mkdir -p "${run%-drill}"
     flock -n "${run%-drill}/lock" true || { echo 'waiting for the backup to end'; flock "${run%-drill}/lock" true; }
     read_series
-    try unlock
+    unlock
     find_newest "$name"
     good=$newest
     find_newest "$name" "$name:failed-drill"

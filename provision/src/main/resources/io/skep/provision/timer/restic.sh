@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154,SC2046,SC2086,SC2034
+# shellcheck shell=sh disable=SC2030,SC2031,SC2154,SC2046,SC2086,SC2034
 # What the backup and the drill of the volume $name share. $backups is the state of the backup's timer, which has the credentials.
 # $failure is what to record if the script ends now, and each script defines clean_up.
 #
@@ -36,6 +36,7 @@ begin() { # [now]
     record started "$$ $now"
     # shellcheck source=/dev/null
     topology=$(. "$backups/environment"; printf %s "$SKEP_TOPOLOGY")
+    choose_lock_name
     failure='the engine does not respond'
     root=$(docker info --format '{{.DockerRootDir}}')
     [ -n "$root" ]
@@ -63,23 +64,42 @@ run_command() { # DESCRIPTION COMMAND...
     failure="$description exited with $status${last:+: $last}"
 }
 
-# shellcheck source=/dev/null
-in_repository() { export RESTIC_CACHE_DIR="$backups/cache"; . "$backups/environment"; exec restic "$@"; }
-
-# Corrects $status. Before 0.12, restic exits with 0 after errors. A file that a running service has deleted is not missing.
-judge() {
-    if [ "$1" = backup ] && { [ "$status" = 0 ] || [ "$status" = 3 ]; } && grep -q '^error: ' "$run/log"; then
-        if grep '^error: ' "$run/log" | grep -qv ': no such file or directory$'; then status=3; else status=0; fi
-    elif [ "$status" = 0 ] && grep -q '^There were [0-9]* errors' "$run/log"; then
-        status=1
-    fi
+# restic takes a lock for stale if it has this host's name and no such process runs here. Two machines may have one name, so restic
+# gets a name of its own where the kernel allows that.
+choose_lock_name() {
+    [ -L "$backups/lock-name" ] || ln -s "skep-$(cat /proc/sys/kernel/random/uuid)" "$backups/lock-name" 2> /dev/null || :
+    lock_name=$(readlink "$backups/lock-name") && unshare -u hostname "$lock_name" 2> /dev/null || lock_name=
 }
+
+# shellcheck source=/dev/null disable=SC2016
+in_repository() {
+    export RESTIC_CACHE_DIR="$backups/cache"
+    . "$backups/environment"
+    [ -n "$lock_name" ] || exec restic "$@"
+    exec unshare -u sh -c 'hostname "$0" && exec restic "$@"' "$lock_name" "$@"
+}
+
+# Corrects $status, because before 0.12 restic exits with 0 after errors.
+judge() {
+    if [ "$status" = 0 ] && [ "$1" = backup ] && grep -q '^error: ' "$run/log"; then status=3; fi
+    if [ "$status" = 0 ] && grep -q '^There were [0-9]* errors' "$run/log"; then status=1; fi
+}
+
+# Succeeds if a backup has only missed files that a running service deleted or renamed meanwhile.
+only_vanished() { grep -q '^error: ' "$run/log" && ! grep '^error: ' "$run/log" | grep -qv ': no such file or directory$'; }
+
+# The second call is for the locks of a restic that was run by hand on this host.
+unlock() { try unlock; (lock_name=; logged in_repository unlock); }
 
 # Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes.
 try() {
-    failure="restic $1 failed" limit=$(($(date +%s) + wait))
+    failure="restic $1 failed" limit=$(($(date +%s) + wait)) passes=1
     while logged in_repository "$@"; judge "$1"; [ "$status" != 0 ]; do
-        [ "$status" != 3 ] || [ "$1" != backup ] || fail 'the snapshot is incomplete, because some files could not be read'
+        if [ "$status" = 3 ] && [ "$1" = backup ]; then
+            # Another pass reads only what has changed, and finds the new names.
+            if [ $passes -lt 3 ] && only_vanished; then passes=$((passes + 1)); continue; fi
+            fail 'the snapshot is incomplete, because some files could not be read'
+        fi
         if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
             fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
         fi

@@ -119,10 +119,14 @@ class BackupScriptTest {
     }
 
     @Test
-    void a_file_that_the_service_deletes_meanwhile_is_not_missing() throws Exception {
+    void files_that_vanish_during_a_backup_lead_to_another_pass() throws Exception {
         install(Entries.NONE);
-        stubRestic("echo 'error: lstat _data/temp: no such file or directory'; echo snapshot 1a2b3c4d saved; exit 3");
+        String vanish =
+                "echo 'error: lstat _data/temp: no such file or directory'; echo snapshot 1a2b3c4d saved; exit 3";
+        stubRestic(vanish);
+        assertThat(failure()).contains("the snapshot is incomplete");
 
+        stubRestic("[ -e tried ] || { touch tried; " + vanish + "; }");
         run(TIMER + " now");
 
         assertThat(record().lastGood()).isPresent();

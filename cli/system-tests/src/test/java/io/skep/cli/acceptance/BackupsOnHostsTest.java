@@ -161,13 +161,18 @@ class BackupsOnHostsTest {
     /** Kills a backup while the data is aside, and restarts the engine as a reboot would. */
     private static void survivesPowerLoss(Skep skep, Lab lab) throws Exception {
         shell(lab, """
-                printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { touch /srv/held; sleep 999; }' > /usr/local/bin/restic
+                printf '%s\\n' '#!/bin/sh' '[ $1 != backup ] || { hostname > /srv/held; sleep 999; }' > /usr/local/bin/restic
                 chmod +x /usr/local/bin/restic
                 systemd-run --quiet --unit held sh /etc/skep/timers/volume-db.backup now""");
         Await.that("the backup holds the data").until(() -> shell(lab, "ls /srv"), files -> files.contains("held"));
         assertThat(skep.run("apply", "-replace=backup.db", "-auto-approve", PASSWORD)
                         .text())
                 .contains("volume-db.backup is running");
+        assertThat(shell(lab, "cat /srv/held"))
+                .as("the name in restic's locks")
+                .singleElement()
+                .asString()
+                .startsWith("skep-");
         shell(lab, "systemctl restart docker");
         for (String service : List.of("db-true", "db-false")) {
             Await.that(service + " has tried to start")

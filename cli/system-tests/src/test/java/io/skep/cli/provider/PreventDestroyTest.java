@@ -269,6 +269,14 @@ class PreventDestroyTest {
     }
 
     @Test
+    void a_stack_is_protected_when_its_label_changes_and_then_its_name() throws IOException {
+        applyStacks(stack("a", "name = \"one\"", PROTECTED), true);
+        project.write(MANAGER + stack("b", "name = \"one\"", PROTECTED)).apply();
+
+        assertThat(refused(MANAGER + stack("b", "name = \"two\"", PROTECTED))).contains(REFUSED);
+    }
+
+    @Test
     void a_move_keeps_an_instance_unless_its_destination_is_not_declared() throws IOException {
         project.write(object("count = 1", PROTECTED)).apply();
         String keyed = object("for_each = toset([\"x\"])", PROTECTED);

@@ -74,11 +74,22 @@ final class BlockOwners {
                 // A block that has taken over the name of a deleted one is still the owner.
                 .filter(claim -> claim.certain() || known.isEmpty())
                 .toList();
-        if (known.isPresent()
-                || (!byName.isEmpty() && !isPattern(byName.getFirst().block()))) {
+        if (!byName.isEmpty()
+                && (known.isPresent() || !isPattern(byName.getFirst().block()))) {
             return byName.stream().limit(1).toList();
+        } else if (known.isPresent()) {
+            // A new label changes nothing, so the state may still have the old one.
+            return renamed(address, spec)
+                    .filter(claim -> isNew(claim.instance()))
+                    .toList();
         }
         return Stream.concat(byName.stream(), renamed(address, spec)).toList();
+    }
+
+    private boolean isNew(Address instance) {
+        return generators.entrySet().stream()
+                .noneMatch(entry -> entry.getValue().equals(instance)
+                        && inputs.stored(entry.getKey()).isPresent());
     }
 
     Optional<Address> storedOwner(Address address) {
