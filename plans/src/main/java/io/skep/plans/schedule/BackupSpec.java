@@ -171,7 +171,7 @@ public record BackupSpec(
     /** Returns a sentence, after a space, that says whether a database needs a snapshot's files or its dump. */
     public String describeDump(Optional<Snapshot> snapshot) {
         if (snapshot.filter(Snapshot::atRest).isPresent()) {
-            return " It was taken while no task ran, so its files are usable, and newer than any dump among them.";
+            return " No task ran the backup's command for it, so any dump in it is older than the snapshot. Its other files were at rest.";
         }
         return command.isEmpty() || stop
                 ? ""

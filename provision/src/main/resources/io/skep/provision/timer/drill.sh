@@ -113,9 +113,11 @@ drill() { # [now]
     12[4-7] | 137 | 143) [ $(($(date +%s) - began)) -lt "$seconds" ] || failure="the check did not end within $seconds seconds" ;;
     *)
         verdict=$failure
-        # A check that has never passed may itself be wrong. One that has passed this snapshot now fails for another reason.
-        passed=$(readlink "$state/good") || passed=0
-        if [ "$newest" = "$good" ] && [ "$passed" -ge "$(date -r "$0" +%s)" ] && [ "$newest" != "$(readlink "$state/proven")" ]; then
+        # The check may itself be wrong, so the only good snapshot stays one. So does one that the check has passed before.
+        mv "$run/log" "$run/output"
+        count_tagged "$name"
+        mv "$run/output" "$run/log"
+        if [ "$newest" = "$good" ] && [ "$count" -gt 1 ] && [ "$newest" != "$(readlink "$state/proven")" ]; then
             reclassify "$name" "$name:failed-drill"
         fi
         failure=$verdict ;;

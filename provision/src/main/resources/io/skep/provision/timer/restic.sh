@@ -54,13 +54,14 @@ logged() {
     status=$(cat "$run/status")
 }
 
-# Runs the user's command, and prints the end of its output, indented. All of it may be too much for the memory.
+# Runs the user's command. If it fails, prints the end of its output, indented. All of it may be too much for the memory.
 run_command() { # DESCRIPTION COMMAND...
     description=$1
     shift
-    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tail -c 4000 | awk 'NF { print "    " $0 }' | tail -n 20 | tee "$run/log"
+    { status=0; ("$@") 2>&1 8>&- 9>&- || status=$?; echo $status > "$run/status"; } | tail -c 4000 | awk 'NF { print "    " $0 }' | tail -n 20 > "$run/log"
     status=$(cat "$run/status")
-    last=$(tr -cd '\n -~' < "$run/log" | tail -n 1 | cut -c 5-300)
+    if [ "$status" = 0 ]; then : > "$run/log"; else cat "$run/log"; fi
+    last=$(tr -cd '\n -~' < "$run/log" | grep '[A-Za-z0-9]' | tail -n 1 | cut -c 5-300)
     failure="$description exited with $status${last:+: $last}"
 }
 

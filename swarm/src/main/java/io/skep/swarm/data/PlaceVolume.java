@@ -120,7 +120,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                                     + newest.get().describe(context.now()),
                             false)
                     .advising(NextStep.manual(
-                            "The next plan offers to restore the newest good snapshot. To start with an empty volume"
+                            "The next plan that refreshes offers to restore the newest good snapshot. To start with an empty volume"
                                     + " instead, add -replace=" + Command.quote(address.toString()) + "."));
         }
     }

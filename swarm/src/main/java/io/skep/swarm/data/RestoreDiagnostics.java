@@ -1,5 +1,6 @@
 package io.skep.swarm.data;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -45,7 +46,16 @@ final class RestoreDiagnostics {
     static Optional<Diagnostic> ofNewVolume(PlanContext context, Address volume, String name) {
         String found =
                 context.describe(volume) + " is new, but its repository has snapshots of an earlier volume " + name;
-        if (DeclaredVolumeType.isRestored(context, volume)) {
+        Address backup = volume.as(Kinds.BACKUP);
+        if (context.change(volume) instanceof Change.Create
+                && context.location(backup).isPresent()
+                && context.spec(backup).isEmpty()) {
+            return Optional.of(Diagnostic.warning(
+                            "Repository is not checked",
+                            "This plan leaves out " + backup + ", so it creates " + context.describe(volume)
+                                    + " empty, even if the repository has its data. The first backup then becomes the newest snapshot.")
+                    .withHint("To restore that data, plan without -exclude."));
+        } else if (DeclaredVolumeType.isRestored(context, volume)) {
             return Optional.of(restore(context, volume, found, ""));
         }
         VolumeSurvey survey = VolumeSurvey.of(context);

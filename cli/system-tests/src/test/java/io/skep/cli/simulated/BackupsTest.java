@@ -188,7 +188,7 @@ class BackupsTest {
         repositoryHas("b", "db,series:7", "db,series:8", "db,series:8", "db,series:7");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000002", "is of an earlier volume");
         repositoryHas("b", "db,at-rest");
-        assertThat(run(1, "volume restore db -to=copy")).contains("newer than any dump");
+        assertThat(run(1, "volume restore db -to=copy")).contains("any dump in it is older");
         repositoryHas("b", "db:failed-drill", "db");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
@@ -211,6 +211,7 @@ class BackupsTest {
         assertThat(run(0, "volume snapshots db")).contains("00000000");
         assertThat(run(0, "plan")).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
 
+        assertThat(run(0, "plan -exclude=backup.db")).contains("Repository is not checked");
         repositoryHas("b", "db:incomplete");
         assertThat(run(0, "plan")).contains("None of them is good");
 
