@@ -24,6 +24,7 @@ import io.skep.provision.timer.BackupRecord;
 import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.RunBackup;
 import io.skep.provision.timer.RunDrill;
+import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.RestoreVolume;
 import io.skep.swarm.data.VolumeBlock;
 import io.skep.swarm.data.VolumeSnapshots;
@@ -33,6 +34,7 @@ import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.LocalVolumeSpec.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -206,7 +208,26 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
                                         + " will pause once the download is complete.\n")
                         + (lost
                                 ? "The volume is lost, so there is no present data to keep."
-                                : "The present data is kept as an old copy, so the host needs space for both."));
+                                : "The present data is kept as an old copy, so the host needs space for both.")
+                        + describeLosses());
+    }
+
+    /** The pause replaces the tasks, and Swarm removes their anonymous volumes with them. */
+    private String describeLosses() throws InterruptedException {
+        Optional<LocalVolumeSpec> inUse = AnonymousVolumes.inUse(context.observed(volume.address()));
+        try {
+            return inUse.isEmpty()
+                    ? ""
+                    : AnonymousVolumes.Users.read(context, inUse.get()).written().stream()
+                            .map(written ->
+                                    "\nLost for good: what " + written.service() + " has written to its image's VOLUME "
+                                            + written.path() + ", which is outside this volume. " + written.advice())
+                            .collect(Collectors.joining());
+        } catch (RemoteException e) {
+            throw new UserError(
+                    "The tasks that use volume " + volume.name() + " cannot be read: " + e.getMessage(),
+                    NextStep.skep("status"));
+        }
     }
 
     /** Plans to restore into a new volume, which skep does not manage. */

@@ -161,10 +161,14 @@ class RandomBackupsTest {
                 failToBackUp(
                         TASK + "'mkdir /away; mv /data/rows /data/version /away'",
                         TASK + "'mv /away/* /data; rmdir /away'");
-            case FILES_IN_THE_IMAGES_VOLUME ->
+            case FILES_IN_THE_IMAGES_VOLUME -> {
                 failToBackUp(
                         TASK + "'mv /data/rows /data/live; touch /data/live/rows'",
                         TASK + "'mv /data/live/rows /data'");
+                inTask("touch /data/live/more");
+                assertThat(skep.run("volume", "restore", "db").text()).contains("Lost for good", "/data/live");
+                inTask("rm /data/live/more");
+            }
             case PRUNED -> {
                 shell("docker service scale -d db=0");
                 Await.that("the task has stopped").until(() -> shell("docker ps -qf name=db.1"), List::isEmpty);
