@@ -172,15 +172,24 @@ public record ConfigureEngine(
             boolean storageChanges = differs(after, "data-root", running.dataRoot())
                     || differs(after, "storage-driver", running.storageDriver())
                     || (before.daemonJson().has("data-root")
-                            && !after.daemonJson().has("data-root"));
+                            && !after.daemonJson().has("data-root"))
+                    || changesRemapping(running.dataRoot(), before, after);
             boolean swarmMember = !running.swarmState().equals("inactive");
             if (storageChanges && (swarmMember || running.containers() > 0)) {
                 throw new UserError(host + ": the engine stores "
                         + (swarmMember ? "its swarm membership" : "containers") + " in " + running.dataRoot() + " ("
-                        + running.storageDriver() + "). Changing data_root or storage_driver would lose that data. "
+                        + running.storageDriver()
+                        + "). Changing data_root, storage_driver or userns-remap would lose that data. "
                         + (swarmMember ? "Remove the host from the swarm first" : "Remove its containers first"));
             }
         });
+    }
+
+    /** An engine that remaps its users keeps its data in the subdirectory {@code UID.GID} of its data root. */
+    private static boolean changesRemapping(String rootInUse, EngineFiles before, EngineFiles after) {
+        String remap = after.daemonJson().path("userns-remap").asString("");
+        return !remap.equals(before.daemonJson().path("userns-remap").asString(""))
+                && (!remap.isEmpty() || rootInUse.matches(".*/\\d+\\.\\d+"));
     }
 
     private static boolean differs(EngineFiles files, String key, String inUse) {

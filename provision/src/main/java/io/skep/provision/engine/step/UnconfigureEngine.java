@@ -39,8 +39,11 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         EngineSpec engine = EngineSpec.of(spec);
         TreeMap<String, Value> removedSettings = new TreeMap<>(spec.entries());
         removedSettings.keySet().removeAll(STORAGE_ATTRIBUTES);
-        // Keep the features, because one of them selects the image store.
-        removedSettings.put(EngineSpec.OPTIONS, engine.options().with("features", Value.NOTHING));
+        // Keep the features, because one of them selects the image store, and the remapping, which selects the
+        // directory.
+        removedSettings.put(
+                EngineSpec.OPTIONS,
+                engine.options().with("features", Value.NOTHING).with("userns-remap", Value.NOTHING));
         EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(removedSettings), false);
         if (!after.equals(before)) {
             after.write(host.connection(), before);

@@ -190,6 +190,16 @@ class ConfigureEngineTest {
     }
 
     @Test
+    void refuses_to_remap_the_users_of_a_swarm_member() {
+        engine.inSwarm();
+        Entries options = Entries.NONE.with("userns-remap", Values.text("default"));
+
+        assertThatThrownBy(() -> configure(Entries.NONE.with("options", options)))
+                .hasMessageContaining("userns-remap would lose that data");
+        assertThat(engine.host.changes()).isEmpty();
+    }
+
+    @Test
     void refuses_to_change_the_data_root_of_a_swarm_member() {
         engine.inSwarm();
 
