@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154,SC2086,SC2034
+# shellcheck shell=sh disable=SC2154,SC2046,SC2086,SC2034
 # Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep, $drills and $service are the
 # settings of the backup block, and dump runs its command, if $dumps.
 #
@@ -30,6 +30,9 @@ find_task() {
     task=$(printf '%s\n' "$task" | sort | head -n 1)
 }
 
+# A copied file may keep its time of modification, but BusyBox's find knows no other.
+has_changed_since() { [ -n "$({ find _data -cnewer "$1" || find _data -newer "$1"; } 2> /dev/null | head -n 1)" ]; }
+
 # A service that has had a task here may just be replacing it.
 run_dump() {
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
@@ -37,12 +40,20 @@ run_dump() {
         if [ -n "$task" ] || [ -z "$(tasks --all --quiet)" ]; then break; fi
         sleep 5
     done
-    [ -n "$task" ] || { echo 'note: no task is running, so the volume is backed up without the command'; $stop || skipped=true; return; }
+    if [ -z "$task" ]; then
+        # Such a volume may hold only dumps, and another snapshot of them would pass for a fresh backup.
+        $stop || [ ! -e "$state/dumped" ] || has_changed_since "$state/dumped" ||
+            fail 'no task is running to run the command, and the volume has not changed since it last ran'
+        echo 'note: no task is running, so the volume is backed up without the command'
+        $stop || skipped=true
+        return
+    fi
     echo "running the command in $task"
     record dumping "$now"
     run_command "the command in $task" dump
     [ "$status" = 0 ] || exit 1
     erase dumping
+    touch "$state/dumped.new" 2> /dev/null || :
 }
 
 # Prints each container that mounts the volume, and its task. The keeper has to stay, or a prune could remove the volume.
@@ -92,6 +103,18 @@ save() {
     fi
 }
 
+# Each set of tags is a group of its own. The snapshot that a drill last proved stays, because the later ones may all be unusable.
+remove_old() {
+    set -- --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
+        --tag "$name:failed-drill$series" --group-by host,tags $keep
+    if $drills && proven=$(readlink "$run-drill/proven" || readlink "$state-drill/proven"); then
+        try forget --dry-run --compact "$@" > /dev/null
+        old=$(sed -n '/^remove [0-9]* snapshots:$/,/^\([0-9]* snapshots\)\{0,1\}$/s/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log")
+        case $old in *"$proven"*) set -- $(echo "$old" | grep -vx "$proven" || :) ;; esac
+    fi
+    [ $# = 0 ] || try forget --prune "$@"
+}
+
 back_up() { # [now]
     begin "$@"
     failure='the volume cannot be prepared'
@@ -116,6 +139,7 @@ back_up() { # [now]
         retag "$snapshot" "$name:incomplete" "$name"
         record good "$began"
         erase empty
+        [ -z "${task-}" ] || mv -f "$state/dumped.new" "$state/dumped" 2> /dev/null || :
         find_newest "$name"
         # The hour allows for a local time that occurs twice.
         [ "$taken" -le $(($(date +%s) + 3600)) ] ||
@@ -126,9 +150,7 @@ back_up() { # [now]
     elif [ -n "$keep" ] && $drills && { [ ! -L "$state-drill/good" ] || [ -L "$state-drill/failure" ] || [ -L "$run-drill/failure" ]; }; then
         echo 'no snapshot is removed until a drill passes on this host'
     elif [ -n "$keep" ]; then
-        # Each set of tags is a group of its own.
-        try forget --prune --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
-            --tag "$name:failed-drill$series" --group-by host,tags $keep
+        remove_old
     fi
     failure=
 }

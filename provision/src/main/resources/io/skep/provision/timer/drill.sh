@@ -56,7 +56,10 @@ restore() {
     : > "$root/volumes/$scratch/skep-drill"
     rmdir "$root/volumes/$scratch/_data"
     try restore --verify $( (in_repository restore --help) | sed -n 's/.* --sparse .*/--sparse/p; s/.* --exclude-xattr .*/--exclude-xattr=security.selinux/p') \
-        --target "$root/volumes/$scratch" "$newest"
+        --target "$root/volumes/$scratch" "$newest" || {
+        [ "$newest" != "$(readlink "$state/proven")" ] || erase proven
+        reject 'the repository is damaged, and later snapshots may be too. Run restic check --read-data, and follow its advice'
+    }
     require_scratch
     # A link would lead the check to files that are in use.
     if [ -L "$root/volumes/$scratch/_data" ] || [ ! -d "$root/volumes/$scratch/_data" ]; then
@@ -73,6 +76,17 @@ reclassify() { # FROM TO
     find_newest "$name"
     (run=${run%-drill} state=$backups; if [ -n "$newest" ]; then record good "$taken"; else erase good; fi)
     mv "$run/check" "$run/log"
+}
+
+# The check may itself be wrong, so the only good snapshot stays one. So does one that the check has passed before.
+reject() { # REASON
+    mv "$run/log" "$run/output"
+    count_tagged "$name"
+    mv "$run/output" "$run/log"
+    if [ "$newest" = "$good" ] && [ "$count" -gt 1 ] && [ "$newest" != "$(readlink "$state/proven")" ]; then
+        reclassify "$name" "$name:failed-drill"
+    fi
+    fail "$1"
 }
 
 check() {
@@ -111,16 +125,7 @@ drill() { # [now]
         failure= ;;
     # These say that the check did not start or was killed, and nothing about the snapshot.
     12[4-7] | 137 | 143) [ $(($(date +%s) - began)) -lt "$seconds" ] || failure="the check did not end within $seconds seconds" ;;
-    *)
-        verdict=$failure
-        # The check may itself be wrong, so the only good snapshot stays one. So does one that the check has passed before.
-        mv "$run/log" "$run/output"
-        count_tagged "$name"
-        mv "$run/output" "$run/log"
-        if [ "$newest" = "$good" ] && [ "$count" -gt 1 ] && [ "$newest" != "$(readlink "$state/proven")" ]; then
-            reclassify "$name" "$name:failed-drill"
-        fi
-        failure=$verdict ;;
+    *) reject "$failure" ;;
     esac
 }
 

@@ -89,10 +89,16 @@ judge() {
 # Succeeds if a backup has only missed files that a running service deleted or renamed meanwhile.
 only_vanished() { grep -q '^error: ' "$run/log" && ! grep '^error: ' "$run/log" | grep -qv ': no such file or directory$'; }
 
+# Succeeds if restic has missed or rejected some of the repository's data, which no later attempt changes.
+is_damaged() {
+    grep -Eq 'ciphertext verification failed|not found in (the )?repo|[Uu]nknown blob|Load\(<data/.*(no such file|not exist|NotFound|not found|\(404)' "$run/log"
+}
+
 # The second call is for the locks of a restic that was run by hand on this host.
 unlock() { try unlock; (lock_name=; logged in_repository unlock); }
 
-# Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes.
+# Waits up to $wait seconds for the locks of others. That of a host that has died becomes stale after 30 minutes. Any failure ends
+# the script, except that of a restore from a damaged repository.
 try() {
     failure="restic $1 failed" limit=$(($(date +%s) + wait)) passes=1
     while logged in_repository "$@"; judge "$1"; [ "$status" != 0 ]; do
@@ -101,6 +107,7 @@ try() {
             if [ $passes -lt 3 ] && only_vanished; then passes=$((passes + 1)); continue; fi
             fail 'the snapshot is incomplete, because some files could not be read'
         fi
+        if [ "$1" = restore ] && is_damaged; then return 1; fi
         if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
             fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
         fi

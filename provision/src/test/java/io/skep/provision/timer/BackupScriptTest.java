@@ -192,6 +192,25 @@ class BackupScriptTest {
     }
 
     @Test
+    void the_snapshot_that_a_drill_proved_outlasts_keep() throws Exception {
+        BackupSpec spec = install(Entries.NONE
+                .with("keep", Entries.NONE.with("last", Values.number(1)))
+                .with("drill", Entries.NONE.with("command", Values.texts(List.of("true")))));
+        initialize(spec);
+        restic("backup --host shop --tag db --time '2020-01-02 03:04:05' calls");
+        restic("backup --host shop --tag db --time '2021-01-02 03:04:05' calls");
+        Snapshot proven = snapshots(spec).orElseThrow().getFirst();
+        String drill = "var/lib/skep/timers/volume-db.backup-drill";
+
+        run("mkdir " + drill + "; ln -s 1 " + drill + "/good; ln -s " + proven.id() + " " + drill + "/proven; " + TIMER
+                + " now");
+
+        List<Snapshot> left = snapshots(spec).orElseThrow();
+        assertThat(left).hasSize(2).startsWith(proven);
+        assertThat(left.getLast().time()).isAfterOrEqualTo(record().lastGood().orElseThrow());
+    }
+
+    @Test
     void without_the_command_only_files_at_rest_are_good_and_they_push_out_nothing() throws Exception {
         install(Entries.NONE
                 .with("keep", Entries.NONE.with("last", Values.number(1)))
@@ -262,7 +281,9 @@ class BackupScriptTest {
         assertThat(failure()).contains("the command failed the last time");
 
         install(Entries.NONE.with("command", Values.texts(List.of("true"))));
-        assertThat(run("touch running; " + TIMER + " now; rm running; " + TIMER + " now"))
+        run("touch running; " + TIMER + " now; rm running");
+        assertThat(failure()).endsWith("the volume has not changed since it last ran");
+        assertThat(run("touch -d yesterday var/lib/skep/timers/volume-db.backup/dumped; " + TIMER + " now"))
                 .contains("no task is running");
         assertThat(directory.resolve("backed-up")).exists();
         assertThat(record().failure()).isEmpty();

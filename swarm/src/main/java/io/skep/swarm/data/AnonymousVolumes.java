@@ -10,6 +10,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -18,6 +20,7 @@ import io.skep.swarm.volume.ImageVolumes;
 import io.skep.swarm.volume.ImageVolumes.Written;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,15 +39,14 @@ public final class AnonymousVolumes implements PlanCheck {
      */
     public record Users(boolean any, List<Written> written) {
 
-        public static Users read(ReadContext context, LocalVolumeSpec volume)
+        public static Users read(ReadContext context, Address host, String volume)
                 throws RemoteException, InterruptedException {
-            VolumeCopy.Answer answer =
-                    VolumeCopy.on(context, volume.hostAddress(), volume.name()).readUsers(context);
+            VolumeCopy.Answer answer = VolumeCopy.on(context, host, volume).readUsers(context);
             return new Users(
                     answer.has("user"),
                     answer.all("anonymous").stream()
                             .map(line -> line.split(" ", 3))
-                            .map(words -> new Written(words[0], volume.hostAddress(), words[1], words[2]))
+                            .map(words -> new Written(words[0], host, words[1], words[2]))
                             .toList());
         }
     }
@@ -56,6 +58,24 @@ public final class AnonymousVolumes implements PlanCheck {
                         .filter(volume -> volume.status() == LocalVolumeSpec.Status.ACTIVE
                                 || volume.status() == LocalVolumeSpec.Status.UNDECLARED)
                 : Optional.empty();
+    }
+
+    /** Returns a warning for each anonymous volume with data whose task ends with these hosts' engines. Needs no refresh. */
+    public static List<Diagnostic> lostWithTasksOn(ReadContext context, Collection<Address> hosts)
+            throws InterruptedException {
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Entries outputs : context.outputs(Kinds.VOLUME).values()) {
+            Optional<Address> holder = VolumeOutputs.of(outputs).holderAddress().filter(hosts::contains);
+            if (holder.isPresent()) {
+                written(context, holder.get(), Values.textOf(outputs, "name").orElseThrow()).stream()
+                        .map(written -> warning(
+                                "Data will be lost for good",
+                                written,
+                                "This command ends that task, and the next one starts without them."))
+                        .forEach(warnings::add);
+            }
+        }
+        return warnings;
     }
 
     @Override
@@ -82,7 +102,9 @@ public final class AnonymousVolumes implements PlanCheck {
             List<String> paths = uncovered(context, ServiceSpec.of(service.getValue()), hosts);
             return paths.isEmpty() || uncovered.put(service.getKey(), paths) == null;
         });
-        List<Written> written = FanOut.map(used, scope.parallelism(), volume -> written(context, volume)).stream()
+        List<Written> written = FanOut.map(
+                        used, scope.parallelism(), volume -> written(context, volume.hostAddress(), volume.name()))
+                .stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -115,9 +137,9 @@ public final class AnonymousVolumes implements PlanCheck {
         }
     }
 
-    private static List<Written> written(ReadContext context, LocalVolumeSpec volume) throws InterruptedException {
+    private static List<Written> written(ReadContext context, Address host, String volume) throws InterruptedException {
         try {
-            return Users.read(context, volume).written();
+            return Users.read(context, host, volume).written();
         } catch (RemoteException e) {
             context.progress("warning: anonymous volumes were not looked for: " + ErrorText.of(e));
             return List.of();
@@ -134,13 +156,19 @@ public final class AnonymousVolumes implements PlanCheck {
                                     ImageVolumes.risk(context.describe(service), path))
                             .withHint(ImageVolumes.remedy(path)))));
             found.written()
-                    .forEach(written -> warnings.add(Diagnostic.warning(
-                                    "Data is in an anonymous volume",
-                                    "A task of the service " + written.service() + " has written files to "
-                                            + written.path() + ", which no declared volume holds."
-                                            + " The next task starts without them, even if its mount is corrected.")
-                            .withHint(written.advice())));
+                    .forEach(written -> warnings.add(warning(
+                            "Data is in an anonymous volume",
+                            written,
+                            "The next task starts without them, even if its mount is corrected.")));
         });
         return warnings;
+    }
+
+    private static Diagnostic warning(String summary, Written written, String consequence) {
+        return Diagnostic.warning(
+                        summary,
+                        "A task of the service " + written.service() + " has written files to " + written.path()
+                                + ", which no declared volume holds. " + consequence)
+                .withHint(written.advice());
     }
 }

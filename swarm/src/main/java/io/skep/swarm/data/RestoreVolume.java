@@ -1,6 +1,7 @@
 package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -57,12 +58,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         String name = BackupSpec.of(backup).volume();
         VolumeCopy copy = VolumeCopy.on(context, host, isDrill() ? purpose : name);
         if (isDrill()) {
-            VolumeCopy.Answer existing = copy.read(context);
-            if (existing.has("driver") || existing.generation() > 0) {
-                throw new UserError(
-                        host.label() + " already has a volume named " + purpose,
-                        NextStep.manual("Choose another name."));
-            }
+            requireAbsent(context, copy);
             download(context, copy);
             copy.run(context, "publish");
             return Entries.NONE;
@@ -75,6 +71,17 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
             replace(context, copy, purpose.equals(LOST) ? location : location.requireKnown(name));
         }
         return VolumeOutputs.toStored(context, copy, copy.read(context));
+    }
+
+    /** Fails if a restore into a new volume would find one in its place. */
+    public static void requireAbsent(ReadContext context, VolumeCopy copy)
+            throws RemoteException, InterruptedException {
+        VolumeCopy.Answer existing = copy.read(context);
+        if (existing.has("driver") || existing.generation() > 0) {
+            throw new UserError(
+                    copy.host().label() + " already has a volume named " + copy.name() + ".",
+                    NextStep.manual("Choose another name."));
+        }
     }
 
     private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)

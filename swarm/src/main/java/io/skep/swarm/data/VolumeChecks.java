@@ -9,6 +9,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Refuses a plan that would lose a declared volume's data or start a service without it, and says what a restore costs. */
 public final class VolumeChecks implements PlanCheck {
@@ -125,11 +127,12 @@ public final class VolumeChecks implements PlanCheck {
         }
         LocalVolumeSpec before = observed.get();
         String holder = before.hostAddress().label();
-        if (!before.name().equals(after.name())) {
+        String name = ignoredName(context, volume, after.name()).orElse(after.name());
+        if (!before.name().equals(name)) {
             found.add(error(
                     "Volume cannot be renamed",
-                    context.describe(volume) + " is named " + before.name() + " in Docker, and would be named "
-                            + after.name() + ".",
+                    context.describe(volume) + " is named " + before.name() + " in Docker, and would be named " + name
+                            + ".",
                     "Set name = \"" + before.name() + "\" in its block."));
         } else if (VolumeRoutes.isLost(context, volume)) {
             if (changes) {
@@ -154,6 +157,25 @@ public final class VolumeChecks implements PlanCheck {
                     "The host to which " + volume + " was last moved is gone. This plan uses the copy on " + holder
                             + ", which lacks what was written since that move."));
         }
+    }
+
+    /** Returns the block's name if {@code ignore_changes} hides it, but its backup or a service has received it all the same. */
+    private static Optional<String> ignoredName(PlanContext context, Address volume, String kept) {
+        if (!context.lifecycle(volume).ignores("name")) {
+            return Optional.empty();
+        }
+        List<String> declared = LocalVolumeSpec.desired(context).values().stream()
+                .map(LocalVolumeSpec::name)
+                .toList();
+        Stream<String> mounted = context.desiredAddresses(Kinds.SERVICE).stream()
+                .filter(service -> context.dependencies(service).contains(volume))
+                .flatMap(service -> context.spec(service).stream())
+                .flatMap(spec -> LocalVolumeSpec.declaredIn(ServiceSpec.of(spec)).stream())
+                .filter(name -> !declared.contains(name));
+        Optional<String> backedUp = context.spec(volume.as(Kinds.BACKUP))
+                .map(spec -> BackupSpec.of(spec).volume())
+                .filter(name -> !name.equals(kept));
+        return backedUp.or(mounted::findFirst);
     }
 
     /** A volume that was not declared may have data on any node on which its service has run. */

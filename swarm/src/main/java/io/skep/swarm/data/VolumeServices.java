@@ -19,6 +19,8 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -33,6 +35,7 @@ final class VolumeServices {
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
             checkService(context, address, desired, found);
             ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
+            checkTogether(context, address, service, desired).ifPresent(found::add);
             desired.forEach((volume, spec) -> {
                 checkStrayTasks(context, address, volume, spec).ifPresent(found::add);
                 if (!LocalVolumeSpec.mountedBy(service).contains(spec.name())
@@ -78,6 +81,32 @@ final class VolumeServices {
                         "Do not name constraints in ignore_changes."));
             }
         });
+    }
+
+    /** A partial plan may move some of a service's volumes, and leave out the others. */
+    private static Optional<Diagnostic> checkTogether(
+            PlanContext context, Address address, ServiceSpec service, SortedMap<Address, LocalVolumeSpec> desired) {
+        List<Address> mounted = desired.entrySet().stream()
+                .filter(volume -> LocalVolumeSpec.mountedBy(service)
+                        .contains(volume.getValue().name()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return mounted.stream()
+                .filter(volume -> !(context.change(volume) instanceof Change.NoOp))
+                .map(volume -> Objects.requireNonNull(desired.get(volume)).hostAddress())
+                .flatMap(host -> mounted.stream()
+                        .filter(left -> context.change(left) instanceof Change.NoOp
+                                && LocalVolumeSpec.before(context, left)
+                                        .filter(before -> !before.hostAddress().equals(host))
+                                        .isPresent())
+                        .map(left -> Diagnostic.warning(
+                                        "Service is down until all its volumes have moved",
+                                        "This plan puts a volume of " + context.describe(address) + " on "
+                                                + host.label() + ", but leaves out " + left
+                                                + ", which the service mounts too.")
+                                .withHint("Add -target=" + Command.quote(left.toString())
+                                        + ", or plan without -target and -exclude.")))
+                .findFirst();
     }
 
     private static Optional<Diagnostic> checkConstraints(

@@ -52,7 +52,8 @@ final class UnprotectedData {
                     List.of(NextStep.skep("apply"))));
         }
         try {
-            AnonymousVolumes.Users users = AnonymousVolumes.Users.read(context, inUse.get());
+            AnonymousVolumes.Users users =
+                    AnonymousVolumes.Users.read(context, inUse.get().hostAddress(), name);
             users.written()
                     .forEach(written -> problems.add(Problem.warning(
                             "volume",

@@ -125,7 +125,12 @@ public record VolumeHealth(
                         message,
                         "no host has its data",
                         Problem.manual(
-                                "Bring " + host.label() + " back if you can. Otherwise review what the plan offers.",
+                                remedies.hosts().stream()
+                                                .anyMatch(each -> each.address().equals(host)
+                                                        && !each.condition().isError())
+                                        ? "Review what the plan offers."
+                                        : "Bring " + host.label()
+                                                + " back if you can. Otherwise review what the plan offers.",
                                 remedies.apply()));
             case UNREACHABLE ->
                 Problem.warning(

@@ -27,6 +27,7 @@ import io.skep.provision.timer.RunDrill;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.data.RestoreVolume;
 import io.skep.swarm.data.VolumeBlock;
+import io.skep.swarm.data.VolumeCopy;
 import io.skep.swarm.data.VolumeSnapshots;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -218,7 +219,7 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         try {
             return inUse.isEmpty()
                     ? ""
-                    : AnonymousVolumes.Users.read(context, inUse.get()).written().stream()
+                    : AnonymousVolumes.Users.read(context, inUse.get().hostAddress(), volume.name()).written().stream()
                             .map(written ->
                                     "\nLost for good: what " + written.service() + " has written to its image's VOLUME "
                                             + written.path() + ", which is outside this volume. " + written.advice())
@@ -253,6 +254,11 @@ public record VolumeBackups(ReadContext context, State state, Topology topology,
         if (!(context.observed(host.engine()) instanceof Observed.Present)) {
             throw new UserError(
                     host.label() + " has no engine that responds.", NextStep.manual("Choose another host with -host."));
+        }
+        try {
+            RestoreVolume.requireAbsent(context, VolumeCopy.on(context, host, name));
+        } catch (RemoteException e) {
+            throw new UserError("Nothing was restored: " + e.getMessage(), NextStep.skep("status"));
         }
         List<Snapshot> snapshots = snapshots(values);
         Snapshot snapshot = find(snapshots, id);

@@ -152,6 +152,18 @@ class BackupsOnHostsTest {
         assertThat(skep.run("volume", "snapshots", "db", PASSWORD).text()).containsPattern("good\n.* failed-drill\n");
         assertThat(skep.run("status", PASSWORD).text()).contains("The last drill of volume db failed");
 
+        shell(lab, """
+                find /var/backups/db/data -type f > /tmp/packs
+                head -c 300000 /dev/urandom > %s/noise
+                sh /etc/skep/timers/volume-db.backup now
+                rm %<s/noise
+                find /var/backups/db/data -type f -size +200k | grep -vxFf /tmp/packs > /tmp/damaged
+                cp -p "$(cat /tmp/damaged)" /tmp/sound
+                dd if=/dev/zero of="$(cat /tmp/damaged)" bs=1k seek=100 count=1 conv=notrunc""".formatted(DATA));
+        assertThat(skep.run("volume", "drill", "db", PASSWORD).text()).contains("the repository is damaged");
+        assertThat(skep.run("volume", "snapshots", "db", PASSWORD).text())
+                .containsPattern("failed-drill\n.* failed-drill\n");
+        shell(lab, "cp -p /tmp/sound $(cat /tmp/damaged)");
         shell(lab, "sh /etc/skep/timers/volume-db.backup now; sh /etc/skep/timers/volume-db.backup-drill now");
         assertThat(shell(lab, "docker volume ls -q")).containsExactly("db");
         awaitServices(lab);

@@ -124,6 +124,12 @@ class VolumeProtectionTest {
         shell("alpha", "docker exec " + TASK + " sh -c 'echo 43 > /data/db/rows'");
         assertThat(run("status")).contains("Service ledger has data in an anonymous volume", "/data/db");
 
+        for (String command : List.of("drain alpha", "restart alpha", "stop -all")) {
+            Result refused = skep.start(command.split(" ", -1)).await();
+            assertThat(refused.exitCode()).as(refused.text()).isNotZero();
+            assertThat(refused.text()).contains("Data will be lost for good", "/data/db");
+        }
+
         example.edit("# another mount", "mount { target = \"/data/db/\" }");
         assertThat(apply())
                 .contains("Lost for good: service.ledger: the anonymous volume at /data/db")

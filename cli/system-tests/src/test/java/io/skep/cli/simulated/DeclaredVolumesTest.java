@@ -113,7 +113,10 @@ class DeclaredVolumesTest {
         create(topology);
         String moved = topology.replace("m[\"alpha\"]", "m[\"bravo\"]");
 
+        assertThat(run(0, moved, "plan", "-target=volume.db"))
+                .contains("Service is down until all its volumes have moved", "Add -target=volume.wal");
         assertThat(run(0, moved, "apply", "-auto-approve"))
+                .doesNotContain("Service is down")
                 .contains("Move volumes db, wal from alpha to bravo")
                 .doesNotContain("Move volume wal");
 
@@ -162,6 +165,19 @@ class DeclaredVolumesTest {
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly("charlie");
         assertThat(run(REFUSED, topology.replace("shop_data", "shop_other"), "plan"))
                 .contains("Volume cannot be renamed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[name]", "all"})
+    void a_service_does_not_follow_a_name_that_its_volume_ignores(String ignored) throws IOException {
+        String topology = TOPOLOGY.replace("source = \"db\"", "source = volume.db.name")
+                .replace(
+                        "\"db\" { host",
+                        "\"db\" { name = \"db\"  lifecycle { ignore_changes = " + ignored + " }  host");
+        create(topology);
+
+        assertThat(run(REFUSED, topology.replace("name = \"db\"", "name = \"other\""), "plan"))
+                .contains("Volume cannot be renamed", "would be named other");
     }
 
     @Test

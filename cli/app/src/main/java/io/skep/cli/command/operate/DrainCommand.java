@@ -13,6 +13,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
@@ -83,6 +84,9 @@ public final class DrainCommand implements Callable<Integer> {
                 runner.print(subjectWithVerb(operations.selected().keySet()) + " already drained. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
+            // Before a refusal, so that the user knows what -force costs.
+            runner.warn(AnonymousVolumes.lostWithTasksOn(
+                    context, nodes.stream().map(Address::host).toList()));
             if (!operations.refusalReasons().isEmpty() && !force) {
                 runner.refuse("Nothing was drained: " + String.join("; ", operations.refusalReasons())
                         + ". To drain anyway, run the command again with -force");

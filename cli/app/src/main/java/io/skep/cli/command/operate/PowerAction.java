@@ -14,6 +14,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.data.AnonymousVolumes;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -57,6 +58,9 @@ enum PowerAction {
         ReadContext context = runner.readContext(state.get());
         SortedSet<Address> hosts = power.hosts(context);
         PowerSteps.PowerPlan planned = planSteps(new PowerSteps(state.get(), context, topology), hosts, power.isAll());
+        if (this != START) {
+            runner.warn(AnonymousVolumes.lostWithTasksOn(context, hosts));
+        }
         if (planned.refusal().isPresent()) {
             runner.refuse("Nothing was changed: " + planned.refusal().get());
             return ExitCode.REFUSED;

@@ -4,6 +4,7 @@ import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
@@ -11,6 +12,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupSource;
 import io.skep.swarm.recovery.RaftCommands;
@@ -75,12 +77,14 @@ public final class SwarmBackupCommand implements Callable<Integer> {
             return ExitCode.FAILED;
         }
         try {
-            BackupSource source = BackupSource.select(
-                    runner.refresh(state.get()).context(), Optional.ofNullable(host), runner.startTime());
+            ReadContext context = runner.refresh(state.get()).context();
+            BackupSource source = BackupSource.select(context, Optional.ofNullable(host), runner.startTime());
             source.requireSafeToStop(allowQuorumLoss, session.skep().invocation());
             runner.print(source.workload().describe(source.address().label()));
             runner.warn(source.workload().warnings(source.address().label()));
 
+            runner.warn(AnonymousVolumes.lostWithTasksOn(
+                    context, List.of(source.address().host())));
             Optional<ExitCode> failure = runner.execute(
                     RecoveryOperations.backupSteps(
                             source.address(), source.metadata().nodeId(), runner.timestamp(), allowQuorumLoss),

@@ -11,6 +11,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.impact.RecoveryImpact;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.Managers;
@@ -99,6 +100,11 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                     runner.print(describeRecovery(leaderless.get(), survivors)
                             + impact.describe(survivors.best().label()));
                     runner.warn(impact.warnings());
+                    runner.warn(AnonymousVolumes.lostWithTasksOn(
+                            refresh.context(),
+                            leaderless.get().responding().stream()
+                                    .map(Address::host)
+                                    .toList()));
                     yield confirm(runner, state.get())
                             ? execute(runner, state.get(), survivors.best(), program)
                             : ExitCode.REFUSED;
