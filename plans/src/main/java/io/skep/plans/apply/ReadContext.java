@@ -85,6 +85,11 @@ public interface ReadContext {
         return Optional.empty();
     }
 
+    /** Returns whether the topology preloads an image. Only planning and steps know the topology. */
+    default PreloadStatus preloadStatus(String image) {
+        return PreloadStatus.NOT_PRELOADED;
+    }
+
     /**
      * Returns the cache in which one read leaves hints for later reads. By default, and in a step, each call returns a
      * new, empty cache, because the infrastructure changes during an apply.

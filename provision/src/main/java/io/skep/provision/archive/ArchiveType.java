@@ -69,6 +69,17 @@ public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
         return file.isComplete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
     }
 
+    /** Returns whether the run found the archive missing, or built from another spec than the desired one. */
+    public static boolean needsBuild(ReadContext context, Address address, Entries desired) {
+        // While a refresh runs, it may not have reached the archive yet.
+        Observed observed = context.cache()
+                .get(RefreshTarget.Lookup.class)
+                .map(lookup -> new ArchiveType().read(context, lookup.targets().apply(address)))
+                .orElseGet(() -> context.observed(address));
+        return !(observed instanceof Observed.Present(Entries values, var _)
+                && ArchiveSpec.of(values).equals(ArchiveSpec.of(desired)));
+    }
+
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         return List.of(new BuildArchive(create.address(), create.after(), false));

@@ -54,8 +54,11 @@ record CheckedHost(
             throws InterruptedException {
         List<Address> addresses = List.copyOf(hosts);
         List<Callable<CheckedHost>> tasks = new ArrayList<>();
-        addresses.forEach(
-                host -> tasks.add(() -> inspect(context, host, firstInstall.contains(host), requirements, clock)));
+        RequiredRegistries registries = new RequiredRegistries(context, requirements.resources());
+        for (Address host : addresses) {
+            SortedSet<String> names = registries.of(host);
+            tasks.add(() -> inspect(context, host, firstInstall.contains(host), requirements, names, clock));
+        }
         TreeMap<Address, CheckedHost> results = new TreeMap<>();
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
@@ -88,11 +91,12 @@ record CheckedHost(
             Address host,
             boolean firstInstall,
             HostRequirements requirements,
+            SortedSet<String> registries,
             Supplier<Instant> clock)
             throws RemoteException, InterruptedException {
         String name = HostOutputs.of(context.outputs(host)).nameOr(host);
         ReadOnlyConnection connection = context.connectReadOnly(host);
-        HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), clock);
+        HostInspection inspection = HostInspector.inspect(connection, requirements.dataRoot(host), registries, clock);
         EngineSpec engine = requirements.engine(host);
         return new CheckedHost(
                 name, connection, inspection, firstInstall ? findInstallProblems(name, connection, engine) : List.of());

@@ -89,12 +89,12 @@ public record HostChecks(List<String> configuredRanges, boolean usesDefaultPool)
                             "the kernel has AppArmor, but containers run without its profile",
                             "Install the package that has apparmor_parser (`apt-get install apparmor`), and restart the engine"));
         }
-        if (!inspection.resolvesRegistry()) {
+        if (!inspection.unresolvedRegistries().isEmpty()) {
             findings.add(Finding.warning(
                     "dns",
                     host,
-                    "the host cannot resolve registry-1.docker.io",
-                    "Fix /etc/resolv.conf, or preload images and use a registry that the host can resolve"));
+                    "the host cannot resolve " + String.join(", ", inspection.unresolvedRegistries()),
+                    "Fix /etc/resolv.conf, or preload the images or use a registry that the host can resolve"));
         }
         return findings;
     }

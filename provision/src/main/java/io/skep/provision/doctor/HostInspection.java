@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param advertiseAddress the address that the node advertises; empty if the host is not a swarm node
  * @param mtu the MTU of the interface with the advertised address, or else the one with the default route
  * @param missingModules the kernel modules that a swarm needs and the host does not have
- * @param resolvesRegistry whether the host can resolve the default registry's name
+ * @param unresolvedRegistries the registries that the host needs and whose names it cannot resolve
  * @param routes the networks that the host has routes to, such as {@code 10.0.0.0/24}
  * @param addresses the host's own addresses, without prefix lengths
  * @param disk the file system that holds, or will hold, the data root
@@ -33,7 +33,7 @@ public record HostInspection(
         String advertiseAddress,
         int mtu,
         List<String> missingModules,
-        boolean resolvesRegistry,
+        List<String> unresolvedRegistries,
         List<String> routes,
         List<String> addresses,
         EngineDisk disk,
@@ -57,7 +57,7 @@ public record HostInspection(
                 firstValue(lines, "node"),
                 (int) parseNumber(firstValue(lines, "mtu"), -1),
                 lines.getOrDefault("missing", List.of()),
-                !firstValue(lines, "names").equals("no"),
+                lines.getOrDefault("unresolved", List.of()).stream().sorted().toList(),
                 lines.getOrDefault("route", List.of()).stream()
                         .map(route -> route.split(" ", 2)[0])
                         .filter(route -> route.contains("/"))

@@ -9,6 +9,9 @@ import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -75,43 +78,39 @@ public final class HostInspector {
                 grep -qs "/$1[.]ko" "/lib/modules/$(uname -r)/modules.dep" # BusyBox's modprobe has no -n
             }
             for module in overlay vxlan ip_vs; do has "$module" || echo "missing $module"; done
-            timeout 5 getent ahosts registry-1.docker.io > /dev/null || echo "names no"
+            [ $# = 0 ] || shift
+            for name in "$@"; do { timeout 5 getent ahosts "$name" > /dev/null || echo "unresolved $name"; } & done
+            wait
             ip -4 route show | sed 's/^/route /'
             ip -o -4 addr show | sed 's/.* inet \\([^ ]*\\).*/address \\1/'
             """).formatted(Rootless.SAFE_TO_QUERY, INFO_FORMAT);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    /** The inspection command. A data root may be appended as an argument. */
+    /** The inspection command. A data root may be appended as an argument, and after it the names of registries. */
     static final Command COMMAND = Command.readOnly("sh", "-c", SCRIPT).withTimeout(TIMEOUT);
 
     private HostInspector() {}
 
-    /**
-     * Returns the inspection command for a data root, which does not have to exist yet. An empty string means that no
-     * data root is configured.
-     */
-    static Command command(String dataRoot) {
-        return dataRoot.isEmpty()
-                ? COMMAND
-                : Command.readOnly("sh", "-c", SCRIPT, "sh", dataRoot).withTimeout(TIMEOUT);
+    static Command command(String dataRoot, Collection<String> registries) {
+        List<String> arguments = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh", dataRoot));
+        arguments.addAll(registries);
+        return Command.readOnly(arguments.toArray(String[]::new)).withTimeout(TIMEOUT);
     }
 
     /**
-     * Inspects a host, measuring the disk at the data root that the engine uses or is configured to use.
+     * Inspects a host.
      *
+     * @param dataRoot where to measure the disk, which does not have to exist yet; if empty, at the data root that the
+     *     engine uses or is configured to use
+     * @param registries the names to resolve. See {@link RequiredRegistries}
      * @param now the local clock
      */
-    public static HostInspection inspect(ReadOnlyConnection host, Supplier<Instant> now)
-            throws RemoteException, InterruptedException {
-        return inspect(host, "", now);
-    }
-
-    /** Inspects a host, measuring the disk at the given data root. See {@link HostRequirements#dataRoot}. */
-    public static HostInspection inspect(ReadOnlyConnection host, String dataRoot, Supplier<Instant> now)
+    public static HostInspection inspect(
+            ReadOnlyConnection host, String dataRoot, Collection<String> registries, Supplier<Instant> now)
             throws RemoteException, InterruptedException {
         Instant before = now.get();
-        CommandResult output = host.query(command(dataRoot));
+        CommandResult output = host.query(command(dataRoot, registries));
         Instant after = now.get();
         return HostInspection.parse(
                 output.stdout(),

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 public final class SimulatedInspection {
 
     private static final Pattern TARGET = Pattern.compile("(?:tcp|udp)/[^/ ]+/\\d+");
+    private static final Pattern INVALID_NAME = Pattern.compile("[\\w.-]+\\.invalid(?![\\w.-])");
     private static final String HEALTHY = """
             disk 20971520
             kernel 6.1.0
@@ -22,7 +23,8 @@ public final class SimulatedInspection {
     private SimulatedInspection() {}
 
     /**
-     * Returns the response to a diagnostic command, or empty for any other command. All ports are reported as open.
+     * Returns the response to a diagnostic command, or empty for any other command. All ports are reported as open,
+     * and all names resolve except those in the reserved domain {@code .invalid}.
      *
      * @param diskFull whether the disk is full
      * @param engineVersion the version of the running engine, or an empty string if none is running
@@ -35,7 +37,12 @@ public final class SimulatedInspection {
             String engineLines =
                     engineVersion.isEmpty() ? "" : "engine " + engineVersion + "\nswarm " + swarmState.get() + "\n";
             String hostLines = diskFull ? HEALTHY.replace("disk 20971520", "disk 1024") : HEALTHY;
-            return Optional.of(new CommandResult(0, engineLines + hostLines, ""));
+            String nameLines = INVALID_NAME
+                    .matcher(line.substring(HostInspector.COMMAND.line().length()))
+                    .results()
+                    .map(name -> "unresolved " + name.group() + "\n")
+                    .collect(Collectors.joining());
+            return Optional.of(new CommandResult(0, engineLines + hostLines + nameLines, ""));
         } else if (line.equals(ContainerNetworking.COMMAND.line())) {
             return Optional.of(new CommandResult(0, "", ""));
         } else if (line.startsWith(PortScripts.RECEIVER_PREFIX)) {

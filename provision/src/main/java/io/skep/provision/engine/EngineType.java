@@ -1,9 +1,11 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Pinning;
+import io.skep.plans.core.model.Capabilities.Preloading;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -54,13 +56,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The {@code engine} resource type: Docker Engine on a host. {@code engine.x} runs on {@code host.x}. */
-public final class EngineType implements ResourceType, Pinning, Importing, Diffing, Sequencing, Sandboxed, Rehearsable {
+public final class EngineType
+        implements ResourceType, Pinning, Preloading, Importing, Diffing, Sequencing, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ENGINE;
@@ -222,6 +227,15 @@ public final class EngineType implements ResourceType, Pinning, Importing, Diffi
                                 bundle.diagnostics().stream(),
                                 OverwrittenSettings.leftoverFileWarning(context, desired).stream())
                         .toList());
+    }
+
+    @Override
+    public PreloadStatus preloadStatus(
+            String image,
+            ReadContext context,
+            SortedMap<Address, Resource> desired,
+            UnaryOperator<Entries> resolveKnown) {
+        return new PreloadedImages(context, desired, resolveKnown).onAnyNode(image);
     }
 
     /** Imports the engine that is already installed on the host. The ID is ignored. */

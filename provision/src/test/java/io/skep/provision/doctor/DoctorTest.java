@@ -147,11 +147,12 @@ class DoctorTest {
 
     @Test
     void reports_a_locked_swarm_missing_kernel_modules_and_dns_failure() throws Exception {
-        HostInspection inspection = inspect(
-                HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
+        HostInspection inspection = inspect(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted")
+                + "missing ip_vs\nunresolved registry.shop\n");
 
         assertThat(CHECKS.of("a", inspection)).extracting(Finding::check).containsExactly("swarm", "kernel", "dns");
         assertThat(CHECKS.of("a", inspection).getFirst().message()).contains("locked Swarm is encrypted");
+        assertThat(CHECKS.of("a", inspection).getLast().message()).isEqualTo("the host cannot resolve registry.shop");
     }
 
     @Test
@@ -287,7 +288,7 @@ class DoctorTest {
     }
 
     private static HostInspection inspect(String output) throws Exception {
-        return HostInspector.inspect(new FakeHost().stub("clock", 0, output), () -> NOW);
+        return HostInspector.inspect(new FakeHost().stub("clock", 0, output), "", List.of(), () -> NOW);
     }
 
     @Test

@@ -144,7 +144,7 @@ class HostInspectorTest {
                 root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n/dev/x /mnt/data xfs rw,relatime 0 0\n");
 
         HostInspection inspection = inspect(
-                HostInspector.command(root.resolve("not/yet").toString())
+                HostInspector.command(root.resolve("not/yet").toString(), List.of())
                         .line()
                         .replace("/proc/mounts", mounts.toString()),
                 root.toString());
@@ -152,6 +152,23 @@ class HostInspectorTest {
         assertThat(root.resolve("measured")).hasContent(root.toString());
         assertThat(inspection.freeKilobytes()).isEqualTo(4242);
         assertThat(inspection.disk()).isEqualTo(new EngineDisk("xfs ftype=0", 7, 100, "", -1));
+    }
+
+    @Test
+    void resolves_only_the_given_registries() throws Exception {
+        stubProgram("systemctl", "exit 3");
+        stubProgram("getent", "echo \"$2\" >> " + root.resolve("asked") + "; [ \"$2\" = good.shop ]");
+
+        assertThat(inspect(HostInspector.command("", List.of()).line(), root.toString())
+                        .unresolvedRegistries())
+                .isEmpty();
+        assertThat(root.resolve("asked")).doesNotExist();
+
+        List<String> registries = List.of("bad.shop", "good.shop", "worse.shop");
+        assertThat(inspect(HostInspector.command("", registries).line(), root.toString())
+                        .unresolvedRegistries())
+                .containsExactly("bad.shop", "worse.shop");
+        assertThat(Files.readAllLines(root.resolve("asked"))).containsExactlyInAnyOrderElementsOf(registries);
     }
 
     private void stubProgram(String name, String script) throws IOException {

@@ -1,5 +1,6 @@
 package io.skep.swarm.service;
 
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -30,6 +31,8 @@ import java.util.Optional;
 /**
  * Resolves a service's image to a digest during planning, so that the plan names the exact image. Also checks that the
  * eligible nodes can run the image. If no manager is available yet, the image is resolved during apply instead.
+ * The same holds while an archive that may contain the image has yet to be built. No registry is asked about an image
+ * that skep builds or preloads, and a service whose image name is unchanged keeps its digest.
  */
 record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
@@ -54,7 +57,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                     .map(ImagePinner::pinTo)
                     .orElse(PinnedSpec.NONE);
         }
-        return policy == ImagePolicy.NEVER || imported ? PinnedSpec.NONE : resolve(image, observed);
+        boolean mayBePreloaded =
+                policy == ImagePolicy.CHANGED && context.preloadStatus(image.text()) != PreloadStatus.NOT_PRELOADED;
+        return policy == ImagePolicy.NEVER || imported || mayBePreloaded ? PinnedSpec.NONE : resolve(image, observed);
     }
 
     private static PinnedSpec pinTo(ImageName image) {

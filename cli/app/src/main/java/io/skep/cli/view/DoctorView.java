@@ -153,7 +153,7 @@ public record DoctorView(
                 .with("free_kilobytes", inspection.freeKilobytes())
                 .with("clock_skew_milliseconds", inspection.clockSkew().toMillis())
                 .with("mtu", inspection.mtu())
-                .with("resolves", inspection.resolvesRegistry())
+                .with("resolves", inspection.unresolvedRegistries().isEmpty())
                 .with("missing_modules", inspection.missingModules())
                 .with("routes", inspection.routes());
     }

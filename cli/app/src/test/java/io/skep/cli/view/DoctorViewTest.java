@@ -27,7 +27,7 @@ class DoctorViewTest {
             "",
             1500,
             List.of(),
-            true,
+            List.of(),
             List.of(),
             List.of(),
             new HostInspection.EngineDisk("", -1, 0, "", -1),

@@ -39,6 +39,7 @@ import io.skep.plans.provider.ProviderType;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
 import io.skep.provision.ProvisionTypes;
+import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.firewall.FirewallsAroundMembership;
@@ -127,6 +128,7 @@ public record Components(
         rules.add(new ExpiryOutlivesResources());
         rules.add(new ProviderOrder());
         rules.add(new ProviderResourcesAroundHosts());
+        rules.add(new PreloadsBeforeServices());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

@@ -75,6 +75,7 @@ abstract class PackageContract {
 
             String applied = shell.succeed("echo yes | skep apply");
 
+            assertThat(applied).doesNotContainIgnoringCase("warning");
             assertThat(lab.nodes("manager"))
                     .isEqualTo(new TreeMap<>(Map.of(
                             "manager", "Ready Active Leader", "worker-1", "Ready Active", "worker-2", "Ready Active")));

@@ -240,7 +240,8 @@ public final class ApplyOperation {
                     refresh.outputs(),
                     refresh.observed(),
                     new RefreshCache(),
-                    deleted::contains);
+                    deleted::contains,
+                    plan.desired());
             StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal);
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
@@ -69,6 +70,11 @@ record StepContext(RefreshView view, Redactor revealed, String plannedStepId, St
             found.revealToken().map(Values::text).ifPresent(this::register);
         });
         return credentials;
+    }
+
+    @Override
+    public PreloadStatus preloadStatus(String image) {
+        return view.preloadStatus(image);
     }
 
     @Override

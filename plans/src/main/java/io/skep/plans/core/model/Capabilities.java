@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -7,6 +8,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /** What a {@link ResourceType} may implement besides its core. No method changes anything. */
 public final class Capabilities {
@@ -31,6 +34,21 @@ public final class Capabilities {
         default boolean needsPinning(Lifecycle lifecycle) {
             return true;
         }
+    }
+
+    /** The kind that loads images into engines. It answers {@link ReadContext#preloadStatus}. */
+    public interface Preloading {
+
+        /**
+         * Returns whether the desired resources preload an image.
+         *
+         * @param resolveKnown resolves the values of a spec that are known by now
+         */
+        PreloadStatus preloadStatus(
+                String image,
+                ReadContext context,
+                SortedMap<Address, Resource> desired,
+                UnaryOperator<Entries> resolveKnown);
     }
 
     /** A kind whose resources can be found without the state. */

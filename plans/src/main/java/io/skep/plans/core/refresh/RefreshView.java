@@ -1,9 +1,12 @@
 package io.skep.plans.core.refresh;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.core.model.Capabilities.Preloading;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
@@ -14,6 +17,7 @@ import io.skep.plans.remote.JumpResolver;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -22,11 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * The {@link ReadContext} of one run, backed by the observations and outputs collected so far. Thread-safe if the given
  * map is.
+ *
+ * @param desired the topology's resources; empty in a run that neither plans nor applies
  */
 public record RefreshView(
         OperationContext context,
@@ -34,7 +41,8 @@ public record RefreshView(
         ResourceOutputs resourceOutputs,
         Map<Address, Observed> observations,
         RefreshCache cache,
-        Predicate<Address> absentFromTopology)
+        Predicate<Address> absentFromTopology,
+        SortedMap<Address, Resource> desired)
         implements ReadContext {
 
     public RefreshView(
@@ -42,7 +50,7 @@ public record RefreshView(
             Ownership ownership,
             ResourceOutputs resourceOutputs,
             Map<Address, Observed> observations) {
-        this(context, ownership, resourceOutputs, observations, new RefreshCache(), _ -> false);
+        this(context, ownership, resourceOutputs, observations, new RefreshCache(), _ -> false, new TreeMap<>());
     }
 
     @Override
@@ -99,6 +107,13 @@ public record RefreshView(
     public Optional<RegistryCredentials> registryCredentials(String server)
             throws RemoteException, InterruptedException {
         return context.credentials().find(server);
+    }
+
+    @Override
+    public PreloadStatus preloadStatus(String image) {
+        return context.types().find(Kinds.ENGINE).orElse(null) instanceof Preloading engines
+                ? engines.preloadStatus(image, this, desired, deferredValues()::resolveKnown)
+                : PreloadStatus.NOT_PRELOADED;
     }
 
     @Override

@@ -146,7 +146,8 @@ public final class Refresher {
                     outputs,
                     observed,
                     new RefreshCache(),
-                    address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address));
+                    address -> pinSpecs && !desired.isEmpty() && !desired.containsKey(address),
+                    desired);
         }
 
         RefreshSnapshot refresh() throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -9,11 +10,12 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
+import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 
 /**
  * The inputs of a request that creates or updates a service: the registry credentials for its nodes, and the spec. The
- * image is resolved to a digest here if no manager was available during planning.
+ * image is resolved to a digest here if planning could not do that, unless it is built or preloaded.
  *
  * @param spec the desired spec, with the image's digest if it is known
  */
@@ -32,7 +34,8 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
             return new ServiceRequestOptions(spec, RegistryAuth.NONE);
         }
         RegistryAuth auth = service.registryAuth() ? auth(context, image) : RegistryAuth.NONE;
-        if (!service.resolveImage().shouldResolveOnApply(image, currentImage)) {
+        if (!service.resolveImage().shouldResolveOnApply(image, currentImage)
+                || usesPreloaded(context, service, image)) {
             return new ServiceRequestOptions(spec, auth);
         }
         return switch (Registry.lookUp(manager, image, auth)) {
@@ -50,6 +53,11 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                 yield new ServiceRequestOptions(spec, auth);
             }
         };
+    }
+
+    private static boolean usesPreloaded(ApplyContext context, ServiceSpec service, ImageName image) {
+        return service.resolveImage() == ImagePolicy.CHANGED
+                && context.preloadStatus(image.text()) == PreloadStatus.PRELOADED;
     }
 
     private static RegistryAuth auth(ApplyContext context, ImageName image) throws InterruptedException {

@@ -10,9 +10,9 @@ import java.util.List;
 public enum ImagePolicy {
     /** Sends the image name to the swarm as written. */
     NEVER,
-    /** Resolves the image when its name changes in the topology. */
+    /** Resolves the image when its name changes in the topology, unless the image is preloaded. */
     CHANGED,
-    /** Resolves the image on every plan. */
+    /** Resolves the image on every plan, even if it is preloaded. */
     ALWAYS;
 
     static final List<String> NAMES = List.of("changed", "always", "never");

@@ -22,6 +22,7 @@ import io.skep.provision.doctor.LatencyProbe;
 import io.skep.provision.doctor.PortProbe;
 import io.skep.provision.doctor.PortProbeResult;
 import io.skep.provision.doctor.ProbeEndpoint;
+import io.skep.provision.doctor.RequiredRegistries;
 import io.skep.provision.doctor.SwarmPort;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.swarm.legacy.LegacyStatus;
@@ -48,6 +49,7 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         ReadContext context = hosts.context();
         HostRequirements requirements = new HostRequirements(topology.resources());
         HostChecks checks = requirements.checks();
+        RequiredRegistries registries = new RequiredRegistries(context, topology.resources());
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
         TreeMap<String, HostInspection> nodes = new TreeMap<>();
         List<ProbeEndpoint> endpoints = new ArrayList<>();
@@ -63,7 +65,10 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
             try {
                 ReadOnlyConnection connection = context.connectReadOnly(host);
                 HostInspection inspection = HostInspector.inspect(
-                        connection, session.skep().context().clock()::now);
+                        connection,
+                        "",
+                        registries.of(host),
+                        session.skep().context().clock()::now);
                 inspections.put(name, inspection);
                 if (topology.resources().containsKey(host.node())) {
                     nodes.put(name, inspection);

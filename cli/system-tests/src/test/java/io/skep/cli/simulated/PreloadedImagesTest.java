@@ -1,0 +1,215 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that skep neither queries nor resolves a registry for an image that the topology preloads. */
+class PreloadedImagesTest {
+    private static final String ENGINE = "engine { version = \"27.5\" }";
+    private static final String WORKER = "\n  swarm { role = \"worker\" }";
+    private static final String PRELOADING = "engine { version = \"27.5\"  preload = [archive.web.file] }";
+    private static final String ARCHIVE = """
+            archive "web" {
+              file  = "web.tar"
+              build = ["cp", "first.tar", "web.tar"]
+            }
+            """;
+    private static final String WEB = "service \"web\" { image = \"web:1\" }\n";
+    private static final String DIGEST = "sha256:" + "1".repeat(64);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void a_first_apply_asks_no_registry_although_the_archive_is_built_after_the_plan() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
+        fleet.world.engine("m").registry().denyImage("web:1", "no such host");
+        fleet.edit(ENGINE, PRELOADING);
+
+        assertThat(apply(fleet)).doesNotContainIgnoringCase("warning");
+
+        assertThat(lookups(fleet)).isEmpty();
+        assertThat(deployed(fleet)).containsExactly("web:1");
+    }
+
+    @Test
+    void a_new_tag_in_a_rebuilt_archive_of_the_workers_is_loaded_before_the_rollout() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
+        fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
+        apply(fleet);
+        writeArchive("second.tar", "web:2");
+        fleet.edit("first.tar", "second.tar");
+        fleet.edit("web:1", "web:2");
+
+        fleet.runSuccessfully("plan", "-out=saved");
+        String output = fleet.runSuccessfully("apply", "saved");
+
+        assertThat(output)
+                .containsSubsequence("Load image archives on w", "Load image archives on w", "Update service web");
+        assertThat(lookups(fleet)).isEmpty();
+        assertThat(deployed(fleet)).containsExactly("web:2");
+    }
+
+    @Test
+    void other_images_are_pinned_by_apply_while_an_archive_is_missing_and_by_the_plan_afterwards() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + "service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        fleet.world.engine("m").registry().stubImage("redis:7", DIGEST);
+        fleet.world.engine("m").registry().stubImage("redis:8", DIGEST);
+        fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
+
+        apply(fleet);
+        assertThat(deployed(fleet)).containsExactly("redis:7@" + DIGEST);
+
+        fleet.edit("redis:7", "redis:8");
+        assertThat(fleet.runSuccessfully("plan")).contains("redis:8@" + DIGEST);
+    }
+
+    @Test
+    void a_stack_and_a_name_that_is_unknown_until_apply_use_the_preloaded_image() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + """
+                network "front" {}
+                service "late" { image = network.front.network_id == "" ? "other:1" : "web:1" }
+                stack "shop" { compose = "compose.yaml" }
+                """, "web:1");
+        Files.writeString(directory.resolve("compose.yaml"), "services: {app: {image: 'docker.io/library/web:1'}}\n");
+        fleet.edit(ENGINE, PRELOADING);
+
+        assertThat(apply(fleet)).contains("image = (known after apply)");
+
+        assertThat(lookups(fleet)).isEmpty();
+        assertThat(deployed(fleet)).containsExactlyInAnyOrder("web:1", "docker.io/library/web:1");
+    }
+
+    @Test
+    void a_service_that_is_already_pinned_keeps_its_digest() throws Exception {
+        // The plan stores the digest of the first. Apply resolves the second, so only the swarm knows its digest.
+        Fleet fleet = fleet(WEB + """
+                network "front" {}
+                service "late" { image = network.front.network_id == "" ? "other:1" : "web:1" }
+                """, "web:1");
+        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+        apply(fleet);
+        int earlierLookups = lookups(fleet).size();
+        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
+        fleet.edit(ENGINE, PRELOADING);
+        assertThat(apply(fleet)).doesNotContain("service.");
+        List<String> tasks = taskIds(fleet);
+
+        fleet.edit("\"web:1\" }", "\"web:1\"  labels = { team = \"shop\" } }");
+        assertThat(apply(fleet)).contains("Update service web", "Update service late");
+
+        assertThat(deployed(fleet)).containsExactly("web:1@" + DIGEST, "web:1@" + DIGEST);
+        assertThat(taskIds(fleet)).isNotEmpty().isEqualTo(tasks);
+        assertThat(lookups(fleet)).hasSize(earlierLookups);
+    }
+
+    @Test
+    void resolve_image_always_prefers_the_registry() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB.replace(" }", "  resolve_image = \"always\" }"), "web:1");
+        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+        fleet.edit(ENGINE, PRELOADING);
+
+        apply(fleet);
+
+        assertThat(deployed(fleet)).containsExactly("web:1@" + DIGEST);
+    }
+
+    @Test
+    void an_archive_on_a_host_outside_the_swarm_does_not_count() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB + "host \"x\" {\ndriver \"simulated\" {}\n" + PRELOADING + "\n}\n", "web:1");
+        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+
+        apply(fleet);
+
+        assertThat(deployed(fleet)).containsExactly("web:1@" + DIGEST);
+    }
+
+    @Test
+    void doctor_resolves_a_registry_only_on_the_hosts_that_pull_from_it() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB.replace("web:1", "shop.invalid/web:1"), "shop.invalid/web:1");
+        fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
+        apply(fleet);
+
+        assertThat(doctor(fleet)).containsOnlyOnce("cannot resolve shop.invalid");
+        assertThat(fleet.runSuccessfully("doctor", "-no-ports", "-json")).containsPattern("\"resolves\": ?false");
+
+        fleet.edit("web:1\" }", "web:1\"  constraints = [\"node.role==worker\"] }");
+        assertThat(doctor(fleet)).doesNotContain("cannot resolve");
+    }
+
+    @Test
+    void the_preflight_resolves_the_registries_of_images_that_no_archive_has_or_may_have() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + """
+                service "web" { image = "shop.invalid/web:1" }
+                service "cache" { image = "other.invalid:5000/redis:7" }
+                host "x" { driver "simulated" {} }
+                host "y" { driver "simulated" {} }
+                """, "shop.invalid/web:1");
+        apply(fleet);
+        String joining = "\" { driver \"simulated\" {}\n" + PRELOADING + WORKER + " }";
+
+        fleet.edit("x\" { driver \"simulated\" {} }", "x" + joining);
+        assertThat(apply(fleet))
+                .contains("x: the host cannot resolve other.invalid")
+                .doesNotContain("shop.invalid");
+
+        writeArchive("second.tar", "other.invalid:5000/redis:7");
+        fleet.edit("first.tar", "second.tar");
+        fleet.edit("y\" { driver \"simulated\" {} }", "y" + joining);
+        assertThat(apply(fleet)).contains("Running preflight checks").doesNotContain("cannot resolve");
+    }
+
+    /** Returns a running swarm whose topology also has the given blocks, which are not applied yet. */
+    private Fleet fleet(String blocks, String archivedTag) throws IOException, InterruptedException {
+        writeArchive("first.tar", archivedTag);
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("swarm {}\n", "swarm {}\n" + blocks);
+        return fleet;
+    }
+
+    private void writeArchive(String file, String tag) throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("manifest.json"),
+                "[{\"Config\":\"%x.json\",\"RepoTags\":[\"%s\"]}]".formatted(tag.hashCode(), tag));
+        Process tar = new ProcessBuilder("tar", "-cf", file, "manifest.json")
+                .directory(directory.toFile())
+                .start();
+        assertThat(tar.waitFor()).isZero();
+    }
+
+    /** Applies the topology, checks that the next plan is empty, and returns the apply's output. */
+    private static String apply(Fleet fleet) {
+        String output = fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+        return output;
+    }
+
+    private static String doctor(Fleet fleet) {
+        return fleet.runSuccessfully("doctor", "-no-ports");
+    }
+
+    private static List<String> lookups(Fleet fleet) {
+        return fleet.world.engine("m").requests().stream()
+                .filter(request -> request.contains("/distribution/"))
+                .toList();
+    }
+
+    private static List<String> deployed(Fleet fleet) {
+        return fleet.swarm().objects("services").stream()
+                .map(service ->
+                        service.at("/Spec/TaskTemplate/ContainerSpec/Image").asString())
+                .toList();
+    }
+
+    private static List<String> taskIds(Fleet fleet) {
+        return fleet.swarm().objects("tasks").stream()
+                .map(task -> task.path("ID").asString())
+                .toList();
+    }
+}

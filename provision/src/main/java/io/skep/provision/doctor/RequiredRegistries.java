@@ -1,0 +1,119 @@
+package io.skep.provision.doctor;
+
+import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.PreloadedImages;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The names of the registries that a topology makes each host pull from. An image is left out if its name is sensitive
+ * or unknown, or if an archive that has yet to be built may contain it. Not thread-safe.
+ */
+public final class RequiredRegistries {
+    private static final String DOCKER_HUB = "registry-1.docker.io";
+    private static final String MIRRORS = "registry_mirrors";
+
+    /** What needs no name server. The images that skep builds are named after localhost. */
+    private static final Pattern NOT_A_NAME = Pattern.compile("|localhost|[0-9.]+|\\[.*");
+
+    private final SortedMap<Address, Resource> resources;
+    private final PreloadedImages preloaded;
+    private final List<Entries> services;
+    private final Map<String, PreloadStatus> statusOnNodes = new HashMap<>();
+
+    public RequiredRegistries(ReadContext context, SortedMap<Address, Resource> resources) {
+        this.resources = resources;
+        this.preloaded = new PreloadedImages(context, resources, UnaryOperator.identity());
+        this.services = resources.values().stream()
+                .filter(resource -> resource.address().is(Kinds.SERVICE))
+                .map(Resource::spec)
+                .toList();
+    }
+
+    /** Returns the names that a host must resolve. An engine behind a proxy leaves that to the proxy. */
+    public SortedSet<String> of(Address host) {
+        Entries engine = spec(host.engine());
+        TreeSet<String> names = new TreeSet<>();
+        if (!usesProxy(EngineSpec.of(engine))) {
+            pulledImages(host).forEach(image -> serversOf(image, engine).forEach(names::add));
+            names.removeIf(NOT_A_NAME.asMatchPredicate());
+        }
+        return names;
+    }
+
+    private List<String> pulledImages(Address host) {
+        List<String> images = new ArrayList<>();
+        imageOf(spec(host.as(Kinds.LEGACY_SWARM))).ifPresent(images::add);
+        if (resources.containsKey(host.node())) {
+            for (Entries service : services) {
+                imageOf(service)
+                        .filter(image -> !staysOnPreloadingNodes(service, image))
+                        .ifPresent(images::add);
+            }
+        }
+        images.removeIf(image -> preloaded.onHost(host, image) != PreloadStatus.NOT_PRELOADED);
+        return images;
+    }
+
+    /** Only the swarm evaluates constraints, so they are trusted to select the nodes that preload the image. */
+    private boolean staysOnPreloadingNodes(Entries service, String image) {
+        return !Values.itemsOf(service, "constraints").isEmpty()
+                && statusOnNodes.computeIfAbsent(image, preloaded::onAnyNode) != PreloadStatus.NOT_PRELOADED;
+    }
+
+    /** Returns the image's registry. An engine that has mirrors asks those in place of Docker Hub. */
+    private static Stream<String> serversOf(String image, Entries engine) {
+        String first = image.substring(0, Math.max(0, image.indexOf('/')));
+        boolean namesServer = first.contains(".") || first.contains(":") || first.equals("localhost");
+        if (namesServer && !first.equals("docker.io") && !first.equals("index.docker.io")) {
+            return Stream.of(hostOf(first));
+        }
+        if (OpaqueValues.containsSecret(engine.get(MIRRORS))) {
+            return Stream.empty();
+        }
+        List<Value> mirrors = Values.itemsOf(engine, MIRRORS);
+        return mirrors.isEmpty()
+                ? Stream.of(DOCKER_HUB)
+                : mirrors.stream().flatMap(mirror -> plainText(mirror).stream()).map(RequiredRegistries::hostOf);
+    }
+
+    /** Returns the host of a URL, or of {@code HOST:PORT}. */
+    private static String hostOf(String server) {
+        return server.replaceFirst("^\\w+://([^/]*@)?", "").replaceFirst("[:/].*", "");
+    }
+
+    private static boolean usesProxy(EngineSpec engine) {
+        return engine.proxy().https().isPresent()
+                || engine.environment().entries().keySet().stream().anyMatch("HTTPS_PROXY"::equalsIgnoreCase);
+    }
+
+    private static Optional<String> imageOf(Entries spec) {
+        return plainText(spec.get("image"));
+    }
+
+    private static Optional<String> plainText(Value value) {
+        return value instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
+    }
+
+    private Entries spec(Address address) {
+        return Optional.ofNullable(resources.get(address)).map(Resource::spec).orElse(Entries.NONE);
+    }
+}

@@ -1,0 +1,128 @@
+package io.skep.provision.engine;
+
+import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.archive.ArchiveSpec;
+import io.skep.provision.archive.ArchiveType;
+import io.skep.provision.bundle.ImageTag;
+import io.skep.provision.bundle.LocalFile;
+import io.skep.provision.engine.installer.registry.BundledEngine;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The images that a topology loads into its engines, read from the archives and bundles on this machine. They are not
+ * outputs of the engines, because a plan needs them before the engines exist.
+ */
+public final class PreloadedImages {
+
+    /**
+     * What one engine preloads.
+     *
+     * @param complete whether all of its archives are known and built
+     */
+    private record Contents(Set<String> tags, boolean complete) {
+
+        PreloadStatus statusOf(String tag) {
+            if (tags.contains(tag)) {
+                return PreloadStatus.PRELOADED;
+            }
+            return complete ? PreloadStatus.NOT_PRELOADED : PreloadStatus.UNKNOWN;
+        }
+    }
+
+    private final ReadContext context;
+    private final SortedMap<Address, Resource> desired;
+    private final UnaryOperator<Entries> resolveKnown;
+
+    /** Thousands of engines may name the same files, which are read once. */
+    private final Map<Entries, Contents> contentsBySource = new HashMap<>();
+
+    /**
+     * Creates a view that reads each file when it is first needed. Not thread-safe.
+     *
+     * @param resolveKnown resolves the values of a spec that are known by now
+     */
+    public PreloadedImages(
+            ReadContext context, SortedMap<Address, Resource> desired, UnaryOperator<Entries> resolveKnown) {
+        this.context = context;
+        this.desired = desired;
+        this.resolveKnown = resolveKnown;
+    }
+
+    /** Returns whether the engine of any swarm node preloads the image. */
+    public PreloadStatus onAnyNode(String image) {
+        Set<PreloadStatus> statuses = resources(Kinds.NODE).stream()
+                .map(node -> onHost(node.address().host(), image))
+                .collect(Collectors.toSet());
+        if (statuses.contains(PreloadStatus.PRELOADED)) {
+            return PreloadStatus.PRELOADED;
+        }
+        return statuses.contains(PreloadStatus.UNKNOWN) ? PreloadStatus.UNKNOWN : PreloadStatus.NOT_PRELOADED;
+    }
+
+    /** Returns whether a host's engine preloads the image. A name with a digest matches no loaded image. */
+    public PreloadStatus onHost(Address host, String image) {
+        Resource engine = desired.get(host.engine());
+        if (engine == null || image.contains("@")) {
+            return PreloadStatus.NOT_PRELOADED;
+        }
+        Entries source = Entries.NONE
+                .with(EngineSpec.PRELOAD, engine.spec().get(EngineSpec.PRELOAD))
+                .with(BundledEngine.BUNDLE_KEY, engine.spec().get(BundledEngine.BUNDLE_KEY));
+        return contentsBySource.computeIfAbsent(source, this::read).statusOf(ImageTag.normalize(image));
+    }
+
+    private Contents read(Entries source) {
+        Entries known = resolveKnown.apply(source);
+        Set<String> tags = new HashSet<>();
+        boolean complete = !OpaqueValues.containsUnknown(known);
+        for (String archive : EngineSpec.of(BundledEngine.expand(context.directory(), known, Optional.empty()))
+                .preload()) {
+            tags.addAll(LocalFile.partName(archive)
+                    .map(image -> Set.of(ImageTag.normalize(image)))
+                    .orElseGet(() -> tagsIn(archive)));
+            complete &= !needsBuild(archive);
+        }
+        return new Contents(tags, complete);
+    }
+
+    /** An archive that cannot be read provides no image. The step that loads it reports why. */
+    private Set<String> tagsIn(String archive) {
+        try (LocalFile file = LocalFile.open(context.directory(), archive)) {
+            return file.images().images().stream()
+                    .flatMap(image -> image.tags().stream())
+                    .map(ImageTag::normalize)
+                    .collect(Collectors.toSet());
+        } catch (IOException _) {
+            return Set.of();
+        }
+    }
+
+    private boolean needsBuild(String file) {
+        return resources(Kinds.ARCHIVE).stream().anyMatch(archive -> {
+            Entries spec = resolveKnown.apply(archive.spec());
+            return ArchiveSpec.of(spec).file().filter(file::equals).isPresent()
+                    && ArchiveType.needsBuild(context, archive.address(), spec);
+        });
+    }
+
+    private Collection<Resource> resources(String kind) {
+        return desired.subMap(Address.lowerBound(kind), Address.upperBound(kind))
+                .values();
+    }
+}

@@ -1,0 +1,59 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.step.PreloadImages;
+import java.util.List;
+
+/**
+ * Loads new archives on the swarm's nodes before a service gets an image that they may contain. A service depends only
+ * on the managers' engines, so it could otherwise ask a registry about an image whose archive is still being built. A
+ * node that joins needs no rule, because services wait for it anyway.
+ *
+ * <p>Runs after the other rules, and gives way to their order.
+ */
+public final class PreloadsBeforeServices implements OrderRule {
+    private static final String IMAGE = "image";
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> rollouts = context.desiredAddresses(Kinds.SERVICE).stream()
+                .filter(service -> getsUnpinnedImage(context, service))
+                .flatMap(service -> graph.steps(service).stream())
+                .toList();
+        for (Node node : graph.steps()) {
+            if (node.step() instanceof PreloadImages(Address engine, var _)
+                    && context.change(engine) instanceof Change.Update
+                    && context.spec(engine.node()).isPresent()) {
+                graph.orderAllAfter(rollouts, node);
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean getsUnpinnedImage(PlanContext context, Address service) {
+        return switch (context.change(service)) {
+            case Change.Create create -> isUnpinned(create.after());
+            case Change.Replace replace -> isUnpinned(replace.after());
+            case Change.Update update ->
+                isUnpinned(update.after())
+                        && update.differences().stream()
+                                .anyMatch(difference -> difference.path().equals(IMAGE));
+            case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
+        };
+    }
+
+    private static boolean isUnpinned(Entries service) {
+        return Values.textOf(service, IMAGE)
+                .filter(image -> image.contains("@"))
+                .isEmpty();
+    }
+}
