@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** The {@code lab} driver, whose hosts are containers that run systemd and sshd on a Docker Engine. */
 public final class LabDriver implements Driver, PowerControl {
@@ -33,7 +34,7 @@ public final class LabDriver implements Driver, PowerControl {
     private record TopologyKey(Ownership owner, Path dataDirectory) {}
 
     private final DockerCli docker;
-    private final SshReadiness sshReadiness;
+    private final Function<LabKernel, SshReadiness> sshReadiness;
     private final LocalMachine machine;
     private final HostImage images;
     private final CapabilityDetector capabilities;
@@ -42,14 +43,18 @@ public final class LabDriver implements Driver, PowerControl {
 
     /** Creates a driver for the engine that this machine's docker CLI uses. */
     public LabDriver() {
-        this(new DockerCli.Installed(), SshReadiness.DEFAULT);
+        // On a busy machine, a host with its own kernel takes minutes to boot.
+        this(
+                new DockerCli.Installed(),
+                kernel -> kernel == LabKernel.OWN ? SshReadiness.DEFAULT : SshReadiness.CONTAINER,
+                LocalMachine.current());
     }
 
     LabDriver(DockerCli docker, SshReadiness sshReadiness) {
-        this(docker, sshReadiness, LocalMachine.current());
+        this(docker, _ -> sshReadiness, LocalMachine.current());
     }
 
-    LabDriver(DockerCli docker, SshReadiness sshReadiness, LocalMachine machine) {
+    LabDriver(DockerCli docker, Function<LabKernel, SshReadiness> sshReadiness, LocalMachine machine) {
         this.docker = docker;
         this.sshReadiness = sshReadiness;
         this.machine = machine;
@@ -166,9 +171,9 @@ public final class LabDriver implements Driver, PowerControl {
             new KernelBoot(docker, site).await(host, tag);
         }
         Found found = host.toFound(engine, loginKey(site));
-        if (host.kernel() == LabKernel.OWN && found.endpoint().isPresent()) {
-            // On a busy machine, a host with its own kernel takes minutes to boot. Other lab hosts take a second.
-            sshReadiness.await(tag.name(), found.endpoint().get());
+        if (found.endpoint().isPresent()) {
+            // A host without an engine has no later step that would wait for it.
+            sshReadiness.apply(host.kernel()).await(tag.name(), found.endpoint().get());
         }
         return found;
     }

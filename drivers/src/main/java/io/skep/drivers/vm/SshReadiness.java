@@ -12,21 +12,24 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Waits for the SSH server of a virtual machine that was just started. A forwarded port accepts connections before the
+ * Waits for the SSH server of a virtual machine or lab host that was just started. A forwarded port accepts connections before the
  * machine does, so only the SSH banner shows that the server is up.
  */
 public interface SshReadiness {
 
     /** Polls every second for up to ten minutes. A first boot without hardware virtualization takes several minutes. */
-    SshReadiness DEFAULT = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10));
+    SshReadiness DEFAULT = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10), Duration.ofSeconds(1));
+
+    /** Polls often and for up to two minutes, because a container boots in about a second. */
+    SshReadiness CONTAINER = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(2), Duration.ofMillis(100));
 
     /** Waits until the server sends its banner. */
     void await(String host, Endpoint endpoint) throws RemoteException, InterruptedException;
 
-    private static void await(String host, Endpoint endpoint, Duration timeout)
+    private static void await(String host, Endpoint endpoint, Duration timeout, Duration interval)
             throws RemoteException, InterruptedException {
-        Backoff backoff = RetryPolicy.ofTimeout(TimeLimits.scale(timeout), Duration.ofSeconds(1))
-                .start();
+        Backoff backoff =
+                RetryPolicy.ofTimeout(TimeLimits.scale(timeout), interval).start();
         while (true) {
             try {
                 readBanner(endpoint);

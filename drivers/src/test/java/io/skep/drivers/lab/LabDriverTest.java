@@ -7,6 +7,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
 import io.skep.plans.failure.UserError;
@@ -76,6 +77,19 @@ class LabDriverTest extends PoweredContract {
                 .containsExactly("docker network create", "docker create", "docker cp - c2:/", "docker start c2");
         assertThat(String.join("\n", docker.commandLines)).doesNotContain("PRIVATE");
         assertThat(docker.container("c2").extractedBytes).isGreaterThan(2048);
+    }
+
+    @Test
+    void creating_or_starting_a_host_fails_unless_its_ssh_server_answers() throws Exception {
+        LabDriver silent = new LabDriver(docker, (host, endpoint) -> {
+            throw new RemoteException(host + " is silent on port " + endpoint.port(), true);
+        });
+
+        assertThatThrownBy(() -> silent.create(sites().site(Map.of()), sites().tag("alpha")))
+                .hasMessage("alpha is silent on port 22");
+        silent.setPower(sites().site(Map.of()), sites().tag("alpha"), Power.OFF);
+        assertThatThrownBy(() -> silent.setPower(sites().site(Map.of()), sites().tag("alpha"), Power.ON))
+                .hasMessage("alpha is silent on port 22");
     }
 
     @Test

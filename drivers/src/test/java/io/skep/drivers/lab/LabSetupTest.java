@@ -62,7 +62,7 @@ class LabSetupTest {
 
     private List<LocalSetup> requiredSetup(DockerCli docker, boolean root, Map<String, String> settings)
             throws InterruptedException {
-        return new LabDriver(docker, (_, _) -> {}, new LocalMachine(root, List.of(programs)))
+        return new LabDriver(docker, _ -> (_, _) -> {}, new LocalMachine(root, List.of(programs)))
                 .localSetup(Values.textEntries(settings));
     }
 

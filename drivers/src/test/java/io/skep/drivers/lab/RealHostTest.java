@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.Found;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.Sites;
-import io.skep.drivers.vm.SshReadiness;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
@@ -36,7 +35,7 @@ class RealHostTest {
     private Path directory;
 
     private final DockerCli docker = new DockerCli.Installed();
-    private final LabDriver driver = new LabDriver(docker, SshReadiness.DEFAULT);
+    private final LabDriver driver = new LabDriver();
     private final String topology = "real" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
@@ -65,6 +64,13 @@ class RealHostTest {
                 .isEqualTo("running\nalpha\n" + system.substring("debian:".length()) + "\n");
         assertThat(ssh(host, "ls /etc/ssh/*key* | wc -l")).isEqualTo("2\n");
         assertThat(Values.boolOf(host.settings(), "with_engine")).isEmpty();
+    }
+
+    @Test
+    void accepts_the_first_login_after_it_is_created() throws Exception {
+        CommandResult first = trySsh(create(Map.of()), "hostname");
+
+        assertThat(first.stdout()).as(first.stderr()).isEqualTo("alpha\n");
     }
 
     @Test
