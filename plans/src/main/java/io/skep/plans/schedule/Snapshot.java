@@ -17,13 +17,19 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
 
     public static final String LATEST = "latest";
 
+    /**
+     * A volume that a cluster creates starts a family of series, at a multiple of this. Its restores count up from there, so their
+     * snapshots are recognized even if the state never learned their series.
+     */
+    private static final long FAMILY = 1000;
+
     /** What the snapshot's tag says about it. Each can become the next. */
     public enum Quality {
         EMPTY("empty", "has no files"),
         INCOMPLETE("incomplete", "is incomplete"),
         GOOD("good", ""),
         FAILED_DRILL("failed-drill", "failed its drill"),
-        /** No tag says this: the snapshot is good, but of a later series than the volume's own. */
+        /** No tag says this: the snapshot is good, but of a later family than the volume's own. */
         OTHER_VOLUME("other-volume", "is of another volume of this name, as in a second cluster");
 
         private final String word;
@@ -55,7 +61,24 @@ public record Snapshot(String id, Instant time, Quality quality, String series, 
 
     /** Returns this snapshot as it counts for a volume of the given series. */
     public Snapshot forSeries(long own) {
-        return isGood() && rank() > own ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest) : this;
+        return isGood() && rank() / FAMILY > own / FAMILY
+                ? new Snapshot(id, time, Quality.OTHER_VOLUME, series, atRest)
+                : this;
+    }
+
+    /** Returns the series of a new volume that has this generation, and comes after the volumes of these snapshots. */
+    public static long firstSeries(long generation, List<Snapshot> earlier) {
+        return FAMILY
+                * earlier.stream().mapToLong(each -> each.rank() / FAMILY + 1).reduce(generation, Math::max);
+    }
+
+    /** Returns the series that a volume of the given one gets from a restore. */
+    public static long nextSeries(long own, List<Snapshot> snapshots) {
+        return snapshots.stream()
+                        .mapToLong(Snapshot::rank)
+                        .filter(rank -> rank / FAMILY == own / FAMILY)
+                        .reduce(own, Math::max)
+                + 1;
     }
 
     /** Returns whether there is anything to restore, though it may not be good. */

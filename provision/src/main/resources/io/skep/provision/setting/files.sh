@@ -60,7 +60,6 @@ follow_containerd() {
     id=$own_id rec=$own_rec path=/etc/containerd/config.toml
 }
 
-is_regular() { [ -f "$1" ] && [ ! -L "$1" ]; }
 owner_of() { stat -c "%u$nl%g${nl}0%04a" "$1"; }
 # restore_owner OWNER GROUP MODE
 restore_owner() {
@@ -72,12 +71,8 @@ restore_owner() {
 file_remove() {
     [ -e "$rec" ] || return 0
     undo_record
-    if ! belongs_to_others "$path"; then
-        release_file "$path"
-    else
-        spare_displaced "$path"
-        if is_regular "$path" && is_regular "$rec/earlier"; then restore_owner $(owner_of "$rec/earlier"); fi
-    fi
+    # A file that stays keeps its owner and mode, because the earlier ones may expose what it holds now.
+    if belongs_to_others "$path"; then spare_displaced "$path"; else release_file "$path"; fi
     follow_containerd
     remove_directories
     rm -rf "$rec"

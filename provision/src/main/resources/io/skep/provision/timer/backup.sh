@@ -84,7 +84,7 @@ stop_tasks() {
 save() {
     failure='the engine does not respond'
     outside=$(anonymous_volumes "$root/volumes" "$name")
-    reason=incomplete
+    reason=incomplete some_file=$(find _data -type f | head -n 1)
     [ -n "$outside$(find _data ! -type d | head -n 1)" ] || reason=empty
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
@@ -92,6 +92,7 @@ save() {
     try backup --host "$topology" --tag "$name:$reason$series$($skipped && echo ,at-rest)" _data
     snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
     [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
+    if [ -n "$some_file" ] && grep -q '^processed 0 files' "$run/log"; then fail 'the snapshot is incomplete, because the volume lost all its files meanwhile'; fi
     resume || fail "the data is still in $root/volumes/$name/stopped"
     [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(printf '%s\n' "$outside" | head -n 1 | cut -d ' ' -f 3-), an anonymous volume. Give the service a mount with that target"
     $skipped || return 0
@@ -104,13 +105,15 @@ save() {
 }
 
 # Each set of tags is a group of its own. The snapshot that a drill last proved stays, because the later ones may all be unusable.
+# So does the one that a drill is checking.
 remove_old() {
     set -- --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
         --tag "$name:failed-drill$series" --group-by host,tags $keep
-    if $drills && proven=$(readlink "$run-drill/proven" || readlink "$state-drill/proven"); then
+    if $drills; then
+        spared=$(readlink "$run-drill/checking" || :; readlink "$run-drill/proven" || readlink "$state-drill/proven" || :)
         try forget --dry-run --compact "$@" > /dev/null
         old=$(sed -n '/^remove [0-9]* snapshots:$/,/^\([0-9]* snapshots\)\{0,1\}$/s/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log")
-        case $old in *"$proven"*) set -- $(echo "$old" | grep -vx "$proven" || :) ;; esac
+        if [ -n "$spared" ] && echo "$old" | grep -qxF "$spared"; then set -- $(echo "$old" | grep -vxF "$spared" || :); fi
     fi
     [ $# = 0 ] || try forget --prune "$@"
 }

@@ -16,7 +16,7 @@ remove_scratch() {
 }
 
 clean_up() {
-    rm -f "$run/env"
+    rm -f "$run/env" "$run/checking"
     [ ! -L "$state/scratch" ] || remove_scratch || failure=${failure:-"the volume $scratch cannot be removed"}
 }
 
@@ -109,6 +109,7 @@ drill() { # [now]
     good=$newest
     find_newest "$name" "$name:failed-drill"
     [ -n "$newest" ] || fail 'the volume has no good snapshot yet'
+    ln -sfn "$newest" "$run/checking"
     failure="the volume $scratch of an earlier drill cannot be removed"
     remove_scratch
     copy_task

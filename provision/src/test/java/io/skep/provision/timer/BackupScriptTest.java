@@ -133,6 +133,15 @@ class BackupScriptTest {
     }
 
     @Test
+    void a_volume_that_is_wiped_during_its_backup_has_no_good_snapshot() throws Exception {
+        install(Entries.NONE);
+        stubRestic("echo 'processed 0 files, 0 B in 0:00'");
+
+        assertThat(failure()).endsWith("the volume lost all its files meanwhile");
+        assertThat(record().lastGood()).isEmpty();
+    }
+
+    @Test
     void files_in_a_volume_of_the_image_fail_the_backup_and_no_task_stops() throws Exception {
         install(STOP);
         stubRestic(":");
@@ -192,21 +201,25 @@ class BackupScriptTest {
     }
 
     @Test
-    void the_snapshot_that_a_drill_proved_outlasts_keep() throws Exception {
+    void the_snapshots_that_a_drill_proved_or_is_checking_outlast_keep() throws Exception {
         BackupSpec spec = install(Entries.NONE
                 .with("keep", Entries.NONE.with("last", Values.number(1)))
                 .with("drill", Entries.NONE.with("command", Values.texts(List.of("true")))));
         initialize(spec);
         restic("backup --host shop --tag db --time '2020-01-02 03:04:05' calls");
         restic("backup --host shop --tag db --time '2021-01-02 03:04:05' calls");
-        Snapshot proven = snapshots(spec).orElseThrow().getFirst();
+        restic("backup --host shop --tag db --time '2022-01-02 03:04:05' calls");
+        List<Snapshot> before = snapshots(spec).orElseThrow();
+        Snapshot proven = before.getFirst();
+        run("mkdir -p run/skep-timers/volume-db.backup-drill; ln -s "
+                + before.getLast().id() + " run/skep-timers/volume-db.backup-drill/checking");
         String drill = "var/lib/skep/timers/volume-db.backup-drill";
 
         run("mkdir " + drill + "; ln -s 1 " + drill + "/good; ln -s " + proven.id() + " " + drill + "/proven; " + TIMER
                 + " now");
 
         List<Snapshot> left = snapshots(spec).orElseThrow();
-        assertThat(left).hasSize(2).startsWith(proven);
+        assertThat(left).hasSize(3).startsWith(proven, before.getLast());
         assertThat(left.getLast().time()).isAfterOrEqualTo(record().lastGood().orElseThrow());
     }
 

@@ -59,7 +59,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         VolumeCopy copy = VolumeCopy.on(context, host, isDrill() ? purpose : name);
         if (isDrill()) {
             requireAbsent(context, copy);
-            download(context, copy);
+            download(context, copy, snapshots(context));
             copy.run(context, "publish");
             return Entries.NONE;
         }
@@ -86,15 +86,13 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
 
     private void replace(ApplyContext context, VolumeCopy copy, VolumeLocation location)
             throws RemoteException, InterruptedException {
-        VolumeGate gate = new VolumeGate(
-                context,
-                List.of(copy.name()),
-                Math.max(
-                        location.generation(),
-                        VolumeOutputs.of(context.outputs(address)).generation()));
+        VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));
+        VolumeGate gate =
+                new VolumeGate(context, List.of(copy.name()), Math.max(location.generation(), stored.generation()));
         VolumeCopy.Answer present = copy.measure(context);
         gate.requireNoOtherUsers(copy, present);
-        Snapshot restored = download(context, copy);
+        List<Snapshot> snapshots = snapshots(context);
+        Snapshot restored = download(context, copy, snapshots);
         // The host that had the data before may still back it up.
         boolean continues = present.generation() > 0 && present.series().equals(restored.series());
         try {
@@ -102,11 +100,11 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
                     .distinct()
                     .toList());
             long generation = gate.nextGeneration();
-            copy.run(
-                    context,
-                    "commit",
-                    generation,
-                    continues ? restored.series() : Math.max(generation, restored.rank() + 1));
+            long series = stored.generation() == 0 && present.generation() == 0
+                    ? Snapshot.firstSeries(generation, snapshots)
+                    : Snapshot.nextSeries(
+                            present.generation() > 0 ? present.number("series") : stored.series(), snapshots);
+            copy.run(context, "commit", generation, continues ? restored.series() : series);
         } catch (RemoteException | InterruptedException failure) {
             if (location.isActive()) {
                 reopen(context, gate, copy, location.newest().orElseThrow());
@@ -139,13 +137,17 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         }
     }
 
-    private Snapshot download(ApplyContext context, VolumeCopy copy) throws RemoteException, InterruptedException {
-        BackupSpec spec = BackupSpec.of(context.resolve(backup));
-        NextStep list = NextStep.skep("volume", "snapshots", spec.volume());
-        List<Snapshot> snapshots = VolumeOutputs.of(context.outputs(address))
-                .judge(BackupRepository.on(context, spec, host)
+    private List<Snapshot> snapshots(ApplyContext context) throws RemoteException, InterruptedException {
+        return VolumeOutputs.of(context.outputs(address))
+                .judge(BackupRepository.on(context, BackupSpec.of(context.resolve(backup)), host)
                         .snapshots(context)
                         .orElse(List.of()));
+    }
+
+    private Snapshot download(ApplyContext context, VolumeCopy copy, List<Snapshot> snapshots)
+            throws RemoteException, InterruptedException {
+        BackupSpec spec = BackupSpec.of(context.resolve(backup));
+        NextStep list = NextStep.skep("volume", "snapshots", spec.volume());
         Snapshot chosen = Snapshot.select(snapshots, snapshot)
                 .orElseThrow(() -> new RemoteException(
                                 host.label() + " finds no "

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
@@ -177,7 +178,8 @@ final class VolumeGate {
     /** Makes these the newest copies, creating an empty one where there is none, and lets tasks use them. */
     void open(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
         for (VolumeCopy copy : copies) {
-            copy.run(context, "mark", nextGeneration());
+            long first = nextGeneration();
+            copy.run(context, "mark", first, Snapshot.firstSeries(first, List.of()));
             label(Optional.of(copy.host()), List.of(copy.name()));
         }
     }

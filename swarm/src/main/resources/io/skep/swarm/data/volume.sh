@@ -4,7 +4,7 @@
 #
 # A copy is complete if a marker lies beside its data. The marker is a symbolic link to the copy's generation, because a link can be
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
-# The link skep-series names the series of the data's snapshots: the generation with which the data was created or restored.
+# The link skep-series names the series of the data's snapshots. It changes when the data is created or restored.
 set -euf
 IFS='
 '
@@ -222,10 +222,10 @@ read | measure)
     say_each user "$(users)"
     say_each label "$(labels "$name")"
     for each in $(find "$root" -maxdepth 1 -name "$name.old-*" | sort); do say old "${each##*/} $(bytes "$each")"; done ;;
-mark) # GENERATION
+mark) # GENERATION, and SERIES unless the copy is marked already
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
-    [ -n "$(generation "$volume")" ] || ln -sfn "$1" "$volume/skep-series"
+    [ -n "$(generation "$volume")" ] || ln -sfn "$2" "$volume/skep-series"
     mark "$volume" "$1"
     keep ;;
 anonymous)

@@ -108,6 +108,7 @@ class BackupsOnHostsTest {
             skep.succeed("apply", "-auto-approve", PASSWORD);
             skep.succeed("plan", "-detailed-exitcode", PASSWORD);
 
+            long series = series(lab);
             shell(lab, "rm " + DATA + "/../skep-copy " + DATA + "/rows");
             assertThat(skep.run("status", PASSWORD).text()).contains("Volume db is lost");
             assertThat(skep.run("volume", "backup", "db", PASSWORD).text()).contains("no complete copy");
@@ -119,6 +120,8 @@ class BackupsOnHostsTest {
                     "-auto-approve",
                     PASSWORD);
             assertThat(shell(lab, "cat " + DATA + "/rows")).containsExactly("one");
+            assertThat(series % 1000).isZero();
+            assertThat(series(lab)).isEqualTo(series + 1);
 
             skep.succeed("state", "rm", "backup.db");
             assertThat(skep.succeed("apply", "-auto-approve", "-var=schedule=* * * * *", PASSWORD))
@@ -201,6 +204,10 @@ class BackupsOnHostsTest {
         assertThat(skep.run("status", PASSWORD).text()).contains("failed: it was interrupted");
         Await.that("the keeper runs again")
                 .until(() -> shell(lab, "docker ps -q --filter label=io.skep.keeper"), keepers -> keepers.size() == 1);
+    }
+
+    private static long series(Lab lab) throws InterruptedException {
+        return Long.parseLong(shell(lab, "readlink " + DATA + "/../skep-series").getFirst());
     }
 
     private static void awaitServices(Lab lab) throws Exception {

@@ -108,7 +108,7 @@ class IgnoredSettingsTest {
                     .doesNotContain("edited");
             assertThat(sh(IGNORED)).isEqualTo(before);
             assertThat(sh("cd /srv; stat -c %a text; cat filled managed; test ! -e unused"))
-                    .containsExactly("644", "first-tokenedited", "theirs");
+                    .containsExactly("640", "first-tokenedited", "theirs");
         } finally {
             lab.removeAll();
         }

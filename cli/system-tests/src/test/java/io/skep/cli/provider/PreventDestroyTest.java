@@ -268,9 +268,11 @@ class PreventDestroyTest {
         }
     }
 
-    @Test
-    void a_stack_is_protected_when_its_label_changes_and_then_its_name() throws IOException {
-        applyStacks(stack("a", "name = \"one\"", PROTECTED), true);
+    @ParameterizedTest
+    @CsvSource({"''", "'networks: { default: { name: backend } }'"})
+    void a_stack_is_protected_when_its_label_changes_and_then_its_name(String networks) throws IOException {
+        project.write("compose.yaml", "services: { db: { image: 'db:1' } }\n" + networks);
+        project.write(MANAGER + stack("a", "name = \"one\"", PROTECTED)).apply();
         project.write(MANAGER + stack("b", "name = \"one\"", PROTECTED)).apply();
 
         assertThat(refused(MANAGER + stack("b", "name = \"two\"", PROTECTED))).contains(REFUSED);

@@ -181,11 +181,11 @@ class BackupsTest {
                 .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
 
-        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8");
+        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8000");
         run(0, "apply -refresh-only -auto-approve");
-        repositoryHas("b", "db,series:8", "db,series:9");
+        repositoryHas("b", "db,series:8000", "db,series:9000");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000000", "is of another volume");
-        repositoryHas("b", "db,series:7", "db,series:8", "db,series:8", "db,series:7");
+        repositoryHas("b", "db,series:7000", "db,series:8000", "db,series:8000", "db,series:7000");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000002", "is of an earlier volume");
         repositoryHas("b", "db,at-rest");
         assertThat(run(1, "volume restore db -to=copy")).contains("any dump in it is older");
@@ -193,10 +193,20 @@ class BackupsTest {
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
         fleet.vanish("b");
-        repositoryHas("a", "db,series:8", "db,series:9", "db:incomplete");
+        repositoryHas("a", "db,series:8000", "db,series:9000", "db:incomplete");
         assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000000");
         repositoryHas("a", "db:incomplete");
         assertThat(run(8, "plan -replace=volume.files")).contains("no good snapshot", "is incomplete");
+    }
+
+    @Test
+    void the_snapshots_after_a_restore_count_even_if_the_state_missed_its_series() {
+        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8000");
+        run(0, "apply -refresh-only -auto-approve");
+
+        fleet.vanish("b");
+        repositoryHas("a", "db,series:8001", "db,series:8002", "db,series:9000");
+        assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000001");
     }
 
     @Test

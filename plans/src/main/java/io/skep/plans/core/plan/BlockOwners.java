@@ -89,7 +89,8 @@ final class BlockOwners {
     private boolean isNew(Address instance) {
         return generators.entrySet().stream()
                 .noneMatch(entry -> entry.getValue().equals(instance)
-                        && inputs.stored(entry.getKey()).isPresent());
+                        && inputs.stored(entry.getKey()).isPresent()
+                        && storedOwner(entry.getKey()).orElse(instance).equals(instance));
     }
 
     Optional<Address> storedOwner(Address address) {
