@@ -5,12 +5,8 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.skep.plans.remote.Scripts;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Replaces the SSH host key that a host got in its user data with one that is generated on the host. The caller must
@@ -46,18 +42,24 @@ public record HostKeyReplacement(String name, Connection connection) {
     /**
      * Returns a command for every boot, which removes a generated key that came with the image. Otherwise, a host that
      * starts from another host's snapshot would present that host's key.
+     *
+     * <p>The file {@code KEY_FILE.for} says which host the generated key belongs to, by the end of that host's first key. If it
+     * names another host, or is missing, the command deletes the generated key and both places that can point sshd to it, the
+     * drop-in and the line in {@code sshd_config}. It then records this host, so that later boots keep the host's own key.
      */
     static String discardInheritedKey(SshKey firstKey) {
         String encoded = firstKey.publicLine().split(" ", -1)[1];
         String id = encoded.substring(encoded.length() - 16);
+        // sed's address is delimited by commas, because the path has slashes.
         return ("k=%1$s; grep -qsF %2$s $k.for || { rm -f $k* %3$s;"
                         + " sed -i \"\\,^HostKey $k,d\" /etc/ssh/sshd_config; echo %2$s > $k.for; }")
                 .formatted(KEY_FILE, id, DROP_IN_FILE);
     }
 
     private CommandResult run(String operation, String publicKey) throws RemoteException, InterruptedException {
+        String script = Scripts.load(HostKeyReplacement.class, "replace-host-key.sh");
         CommandResult result = connection.run(
-                Command.mutating("sh", "-c", script(), "sh", operation, KEY_FILE, DROP_IN_FILE, publicKey));
+                Command.mutating("sh", "-c", script, "sh", operation, KEY_FILE, DROP_IN_FILE, publicKey));
         if (!result.isSuccess()) {
             throw failure(
                     result.stderr().isBlank()
@@ -69,13 +71,5 @@ public record HostKeyReplacement(String name, Connection connection) {
 
     private RemoteException failure(String reason) {
         return new RemoteException("cannot replace the SSH host key of " + name + ": " + reason, false);
-    }
-
-    private static String script() {
-        try (InputStream stream = HostKeyReplacement.class.getResourceAsStream("replace-host-key.sh")) {
-            return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read replace-host-key.sh", e);
-        }
     }
 }

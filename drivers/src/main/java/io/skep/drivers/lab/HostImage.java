@@ -7,9 +7,10 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,13 +169,6 @@ final class HostImage {
     }
 
     private static byte[] buildScript() {
-        try (InputStream stream = HostImage.class.getResourceAsStream("host-image.sh")) {
-            if (stream == null) {
-                throw new IllegalStateException("the resource host-image.sh is missing");
-            }
-            return stream.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read host-image.sh", e);
-        }
+        return Scripts.loadVerbatim(HostImage.class, "host-image.sh").getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -34,7 +34,6 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
 
     private static final String SCRIPT = Scripts.load(BackupRepository.class, "repository.sh");
     private static final String MARKER = "skep-repository";
-    private static final String UNREADABLE = "=unreadable ";
     private static final String SERIES = "series:";
     private static final String TOO_OLD = "unsupported repository version";
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -128,12 +127,9 @@ public record BackupRepository(BackupSpec spec, String topology, Address host) {
 
     /** Standard error may also have what sudo or the login shell printed. */
     private static String unreadable(CommandResult result) {
-        return result.stderr()
-                .lines()
-                .filter(line -> line.startsWith(UNREADABLE))
-                .map(line -> line.substring(UNREADABLE.length()))
-                .findFirst()
-                .orElse("");
+        return Scripts.answers(result.stderr().lines())
+                .getOrDefault("unreadable", List.of(""))
+                .getFirst();
     }
 
     private Snapshot snapshot(JsonNode entry) {

@@ -143,8 +143,8 @@ public record ChangeSetting(
     }
 
     private static void report(ApplyContext context, String line) {
-        if (!line.isBlank() && !SettingCall.isProtocol(line)) {
-            context.progress(line.contains(" stays, because ") ? "note: " + line : line);
+        if (SettingCall.isOutput(line)) {
+            context.progress(line);
         }
     }
 

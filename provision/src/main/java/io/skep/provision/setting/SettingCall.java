@@ -2,13 +2,11 @@ package io.skep.provision.setting;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.installer.debian.AptScript;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -252,36 +249,28 @@ record SettingCall(SettingKind kind, SortedMap<String, String> variables) {
     /** Returns the answer of each call that ended. */
     static List<Answer> answers(String stdout) {
         List<Answer> answers = new ArrayList<>();
-        Map<String, List<String>> values = new TreeMap<>();
-        List<String> output = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (String line : stdout.split("\n", -1)) {
             if (line.matches(END + "\\d+")) {
                 answers.add(new Answer(
-                        Integer.parseInt(line.substring(END.length())), Map.copyOf(values), List.copyOf(output)));
-                values.clear();
-                output.clear();
-            } else if (isProtocol(line)) {
-                String[] pair = line.substring(1).split(" ", 2);
-                values.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(pair[1]);
-            } else if (!line.isBlank()) {
-                output.add(line);
+                        Integer.parseInt(line.substring(END.length())),
+                        Scripts.answers(lines.stream()),
+                        lines.stream().filter(SettingCall::isOutput).toList()));
+                lines.clear();
+            } else {
+                lines.add(line);
             }
         }
         return answers;
     }
 
-    static boolean isProtocol(String line) {
-        return line.matches("(?s)=[a-z_]+ .*");
+    /** Returns whether a line is for the user to read. */
+    static boolean isOutput(String line) {
+        return !line.isBlank() && !Scripts.isAnswer(line);
     }
 
     private static String script(String name) {
-        return SCRIPTS.computeIfAbsent(name, _ -> {
-            try (InputStream in = Objects.requireNonNull(SettingCall.class.getResourceAsStream(name + ".sh"))) {
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^ *(#.*\n)?", "");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return SCRIPTS.computeIfAbsent(name, _ -> Scripts.load(SettingCall.class, name + ".sh"));
     }
 
     @Override

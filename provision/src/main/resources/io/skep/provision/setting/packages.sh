@@ -183,7 +183,7 @@ drop_packages() {
         changed=yes
         remove_packages "$@" || for name; do
             if is_needed "$name"; then
-                echo "$name stays, because another package needs it"
+                echo "note: $name stays, because another package needs it"
             elif is_installed "$name"; then
                 remove_packages "$name" || die "cannot remove $name"
             fi

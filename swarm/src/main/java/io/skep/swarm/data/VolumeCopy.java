@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,10 +38,7 @@ public record VolumeCopy(Address host, String root, String name) {
     public record Answer(Map<String, List<String>> values) {
 
         static Answer of(Stream<String> lines) {
-            return new Answer(lines.filter(line -> line.matches("=[a-z_]+ .*"))
-                    .map(line -> line.substring(1).split(" ", 2))
-                    .collect(Collectors.groupingBy(
-                            pair -> pair[0], Collectors.mapping(pair -> pair[1], Collectors.toList()))));
+            return new Answer(Scripts.answers(lines));
         }
 
         List<String> all(String key) {

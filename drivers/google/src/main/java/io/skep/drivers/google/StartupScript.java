@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.drivers.SshKey;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import java.util.Base64;
 
 /**
@@ -29,25 +28,10 @@ final class StartupScript {
 
     /** Returns the text of the script, which contains the private host key. The user data is encoded, so that no shell or locale alters it. */
     static String render(String user, SshKey hostKey, String userData) {
-        return "#!/bin/sh\nuser=" + shellQuote(user)
-                + "\nhost_key=" + shellQuote(new String(hostKey.privateFile(), US_ASCII).strip())
-                + "\nhost_key_line=" + shellQuote(hostKey.publicLine()) + "\nuser_data="
-                + shellQuote(Base64.getEncoder().encodeToString(userData.getBytes(UTF_8))) + "\n" + loadBody();
-    }
-
-    private static String shellQuote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
-    }
-
-    private static String loadBody() {
-        try (InputStream stream = StartupScript.class.getResourceAsStream("startup.sh")) {
-            if (stream == null) {
-                throw new IllegalStateException(
-                        "resource startup.sh is missing from the package of " + StartupScript.class);
-            }
-            return new String(stream.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read startup.sh", e);
-        }
+        return "#!/bin/sh\nuser=" + Command.singleQuote(user)
+                + "\nhost_key=" + Command.singleQuote(new String(hostKey.privateFile(), US_ASCII).strip())
+                + "\nhost_key_line=" + Command.singleQuote(hostKey.publicLine()) + "\nuser_data="
+                + Command.singleQuote(Base64.getEncoder().encodeToString(userData.getBytes(UTF_8))) + "\n"
+                + Scripts.loadVerbatim(StartupScript.class, "startup.sh");
     }
 }

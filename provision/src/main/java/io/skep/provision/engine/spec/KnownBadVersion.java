@@ -1,13 +1,10 @@
 package io.skep.provision.engine.spec;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,18 +54,11 @@ public record KnownBadVersion(String version, String date, String source, String
     }
 
     private static List<KnownBadVersion> read() {
-        try (InputStream stream = KnownBadVersion.class.getResourceAsStream("known-bad.txt")) {
-            if (stream == null) {
-                throw new IllegalStateException("the resource known-bad.txt is missing");
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(" \\| ", 4))
-                    .map(fields -> new KnownBadVersion(fields[0], fields[1], fields[2], fields[3]))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read known-bad.txt", e);
-        }
+        return Scripts.loadVerbatim(KnownBadVersion.class, "known-bad.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" \\| ", 4))
+                .map(fields -> new KnownBadVersion(fields[0], fields[1], fields[2], fields[3]))
+                .toList();
     }
 }
