@@ -35,7 +35,7 @@ public record BackupRecord(
 
     private static final Duration TOLERANCE = Duration.ofHours(1);
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
-    private static final String OUTDATED_LINE = "try backup --host \"$topology\" --tag \"$name\" _data";
+    static final String OUTDATED_LINE = "try backup --host \"$topology\" --tag \"$name\" _data";
 
     private static final String READ = """
             run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1

@@ -72,19 +72,21 @@ public final class BackupType extends TimerType implements Diffing {
         return BackupScript.of(BackupSpec.of(spec));
     }
 
+    /** The code of 0.3.0 differs from spec to spec, so it is known by one line. */
+    @Override
+    boolean isFromEarlierRelease(String file, TimerScript script) {
+        return file.lines().anyMatch(BackupRecord.OUTDATED_LINE::equals);
+    }
+
     /**
      * The script of 0.3.0 would stop the volume's keeper, so it goes in the plan that starts the keeper. In any other plan it is only
      * a warning of {@link OutdatedBackupScripts}.
      */
     @Override
-    Optional<Value> statusOfEarlierRelease(ReadContext context, RefreshTarget target, Address host)
-            throws RemoteException, InterruptedException {
+    boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
         boolean unkept = context.observed(target.address().as(Kinds.VOLUME)) instanceof Observed.Present volume
                 && volume.values().get(BackupSpec.KEEPER) instanceof Value.Text;
-        return BackupRecord.read(context, host, BackupSpec.of(target.spec()).volume())
-                        .outdated()
-                ? Optional.of(unkept || target.stored().isEmpty() ? Values.text("outdated") : ACTIVE)
-                : Optional.empty();
+        return unkept || target.stored().isEmpty();
     }
 
     /** The last good backup of a volume is none of its successor's. */

@@ -4,10 +4,13 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schedule.JobLabels;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +24,11 @@ import java.util.SortedMap;
 public final class JobTimersType extends TimerType {
 
     public static final String KIND = Kinds.JOB_TIMERS;
-    static final String GROUP = "job";
+    private static final String GROUP = "job";
+
+    /** See {@link TimerFile#hasEarlierCode}. */
+    private static final String CODE_OF_0_3_0 = "791f90fe9ca70ddebc729d3719b66cee3a96f6efb9930f132c77ba96a5387a60";
+
     private static final SpecReader<Spec> READER = SpecReader.of(Spec.class);
 
     /** @param jobs the schedule of each job, by its name in the swarm */
@@ -76,10 +83,32 @@ public final class JobTimersType extends TimerType {
     @Override
     List<TimerScript> scripts(Entries spec) {
         return READER.read(spec).jobs().entrySet().stream()
-                .map(job -> JobScript.of(
+                .map(job -> script(
                         job.getKey(),
                         Cron.parse(job.getValue().schedule(), job.getValue().timeZone())))
                 .toList();
+    }
+
+    static TimerScript script(String job, Cron cron) {
+        String variables = """
+                job=%s schedule=%s
+                SCHEDULE=%s TIME_ZONE=%s REPLICAS=%s STARTED=%s RESULT=%s IDLE='%s' RUNNING='%s'
+                """.formatted(
+                        Command.quote(job),
+                        Command.quote(cron.text() + " " + cron.zone()),
+                        JobLabels.SCHEDULE,
+                        JobLabels.TIME_ZONE,
+                        JobLabels.REPLICAS,
+                        JobLabels.STARTED,
+                        JobLabels.RESULT,
+                        JobLabels.IDLE,
+                        JobLabels.RUNNING);
+        return new TimerScript(GROUP + "-" + job, cron, variables, Scripts.load(JobTimersType.class, "job.sh"), false);
+    }
+
+    @Override
+    boolean isFromEarlierRelease(String file, TimerScript script) {
+        return TimerFile.hasEarlierCode(file, script, CODE_OF_0_3_0);
     }
 
     @Override

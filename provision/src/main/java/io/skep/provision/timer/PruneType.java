@@ -10,11 +10,14 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.rehearsal.Sandboxed;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.Cron;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -38,6 +41,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@code prune} resource type. {@code prune.x} is the timer that prunes {@code engine.x}, as that engine's block asks. */
 public final class PruneType extends TimerType implements Diffing, Sandboxed {
@@ -46,6 +51,12 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
     private static final String BUNDLE = EngineSource.BUNDLE.keyword();
     private static final Value OUTDATED = Values.text("preloaded images differ");
     private static final SpecReader<Spec> READER = SpecReader.of(Spec.class);
+
+    /** See {@link TimerFile#hasEarlierCode}. */
+    private static final String CODE_OF_0_3_0 = "755080b4b36ceaf4ad24078fd29b341e40dda8d09520897cfb4eb831c684fc0e";
+
+    /** The names and IDs of the preloaded images, one on each line. */
+    private static final String PRELOADED = TimerCommands.stateOf(KIND) + "/preloaded";
 
     /** What the spec has besides the block's fields, and the engine's {@code preload} and {@code bundle}. */
     private record Spec(List<String> services) {}
@@ -87,7 +98,31 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
 
     @Override
     List<TimerScript> scripts(Entries spec) {
-        return List.of(PruneScript.of(PruneSpec.of(spec), READER.read(spec).services()));
+        return List.of(script(PruneSpec.of(spec), READER.read(spec).services()));
+    }
+
+    /** @param services the topology's services, which a worker never forgets */
+    static TimerScript script(PruneSpec spec, List<String> services) {
+        // skep prunes the images that it builds, which no registry has.
+        Stream<String> keep = Stream.concat(
+                Stream.of("localhost:0/*"),
+                spec.keep().stream().map(name -> name.replaceFirst("^((index\\.)?docker\\.io/)?(library/)?", "")));
+        String variables = "unused=%s keep=%s services=%s\n"
+                .formatted(
+                        spec.unusedFor().toSeconds(),
+                        Command.quote(keep.collect(Collectors.joining(" "))),
+                        Command.quote(String.join(" ", services)));
+        return new TimerScript(
+                KIND,
+                Cron.parse(spec.schedule(), spec.timeZone()),
+                variables,
+                Scripts.load(PruneType.class, "prune.sh"),
+                false);
+    }
+
+    @Override
+    boolean isFromEarlierRelease(String file, TimerScript script) {
+        return TimerFile.hasEarlierCode(file, script, CODE_OF_0_3_0);
     }
 
     @Override
@@ -103,7 +138,7 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
             return observed;
         }
         Optional<String> listed = context.connectReadOnly(host)
-                .download(PruneScript.PRELOADED)
+                .download(PRELOADED)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         // An archive is not compared if this machine lacks it, or if the state hides its path.
         boolean current = listed.isPresent()
@@ -167,8 +202,8 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
             Connection connection = context.connect(target());
             Optional<String> images = preloaded(context.directory(), context.resolve(spec));
             if (images.isPresent()) {
-                connection.upload(images.get().getBytes(StandardCharsets.UTF_8), PruneScript.PRELOADED, "0600");
-            } else if (connection.download(PruneScript.PRELOADED).isEmpty()) {
+                connection.upload(images.get().getBytes(StandardCharsets.UTF_8), PRELOADED, "0600");
+            } else if (connection.download(PRELOADED).isEmpty()) {
                 throw new UserError(
                         address.label() + ": cannot tell which images to keep, because a file in the engine's"
                                 + " preload or bundle cannot be read. Restore it, and run `skep apply` again");

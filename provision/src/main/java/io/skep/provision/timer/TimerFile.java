@@ -1,5 +1,6 @@
 package io.skep.provision.timer;
 
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.schedule.Cron;
 import io.skep.provision.engine.daemon.Rootless;
 import java.time.Instant;
@@ -17,88 +18,35 @@ final class TimerFile {
     private static final Instant FIRST = Instant.parse("2025-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("2080-01-01T00:00:00Z");
 
-    /** The counterpart of {@link Cron#next}. */
-    private static final String IS_DUE = """
-            has() { case " $1 " in *" $2 "*) ;; *) return 1 ;; esac; }
-            matches() {
-              # shellcheck disable=SC2046 # five words
-              set -- $(date -u -d "@$1" '+%M %H %d %m 0%w')
-              has "$minutes" "$1" && has "$hours" "$2" && has "$months" "$4" || return 1
-              if has "$days" "$3"; then $either_day || has "$weekdays" "$5"; else $either_day && has "$weekdays" "$5"; fi
-            }
-            is_due() {
-              offset=$first_offset before=$first_offset changed=0
-              for change in $changes; do
-                [ "${change%:*}" -le "$1" ] || break
-                before=$offset offset=${change#*:} changed=${change%:*}
-              done
-              wall=$(($1 + offset))
-              if $wall_clock; then
-                [ $(($1 - changed)) -ge $((before - offset)) ] || return 1
-                [ "$1" -ne "$changed" ] || wall=$(($1 + before))
-              fi
-              until matches $wall; do
-                wall=$((wall + 60))
-                [ $wall -le $(($1 + offset)) ] || return 1
-              done
-            }
-            """;
+    private static final String FUNCTIONS = Scripts.load(TimerFile.class, "timer.sh");
 
     private TimerFile() {}
 
     static String render(TimerScript script) {
+        return definitions(script) + script.always() + "claim_run \"$@\"\n" + script.code();
+    }
+
+    /** Returns the start of the file, which only defines variables and the functions of {@code timer.sh}. */
+    static String definitions(TimerScript script) {
+        return header(script)
+                + "queues=%s\nengine_is_up() { %s; }\n".formatted(script.queues(), Rootless.SAFE_TO_QUERY)
+                + FUNCTIONS;
+    }
+
+    /**
+     * Returns whether a file has this script's name, schedule and variables, but the code of an earlier release.
+     *
+     * @param codeDigest the SHA-256 of that release's other lines, which are the same for every spec
+     */
+    static boolean hasEarlierCode(String file, TimerScript script, String codeDigest) {
+        List<String> settings = (header(script) + script.always()).lines().toList();
+        String code = file.lines().filter(line -> !settings.contains(line)).collect(Collectors.joining("\n"));
+        return file.lines().toList().containsAll(settings)
+                && TimerCommands.digest(code).equals(codeDigest);
+    }
+
+    private static String header(TimerScript script) {
         Cron cron = script.schedule();
-        return """
-                #!/bin/sh
-                # Managed by skep. Runs at %s, or at once with the argument "now".
-                set -euf
-                export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin" HOME="${HOME:-/root}" LC_ALL=C
-                run=/run/skep-timers/%s state=%s grace=%s
-                docker() {
-                  %s || { echo 'the engine is not running' >&2; return 1; }
-                  DOCKER_HOST=unix:///var/run/docker.sock timeout "${patience:-600}" docker "$@"
-                }
-                """.formatted(
-                                cron,
-                                script.name(),
-                                TimerCommands.stateOf(script.name()),
-                                Cron.GRACE.toSeconds(),
-                                Rootless.SAFE_TO_QUERY)
-                + isDue(cron)
-                + script.always()
-                + start(script)
-                + script.code();
-    }
-
-    /** Nothing here needs free space on disk. Times from before the file was written do not count. */
-    private static String start(TimerScript script) {
-        return """
-            mkdir -p "$run"
-            exec 9> "$run/lock"
-            now=$(date +%%s) time=$now
-            if [ "${1:-}" = now ]; then
-              flock -n 9 || { %s; }
-            else
-              flock -n 9 || exit 0
-              last=$({ date -r "$0" +%%s; cat "$run/last" "$state/last" 2> /dev/null || :; } | sort -n | tail -n 1)
-              time=$((now - now %% 60))
-              while :; do
-                [ $time -gt "$last" ] && [ $((now - time)) -lt $grace ] || exit 0
-                if is_due $time; then break; fi
-                time=$((time - 60))
-              done
-              echo $time > "$run/last"
-              cp "$run/last" "$state/last" || echo 'a reboot may repeat this run' >&2
-            fi
-            export deadline=$((time + grace))
-            """.formatted(
-                        script.queues()
-                                ? "echo 'waiting for the previous run to end'; flock 9; now=$(date +%s)"
-                                : "echo 'the previous run has not ended' >&2; exit 1");
-    }
-
-    /** Returns the code that defines {@code is_due SECONDS}. */
-    static String isDue(Cron cron) {
         ZoneRules rules = cron.zone().getRules();
         String changes = Stream.iterate(
                         rules.nextTransition(FIRST),
@@ -108,20 +56,26 @@ final class TimerFile {
                         change.toEpochSecond() + ":" + change.getOffsetAfter().getTotalSeconds())
                 .collect(Collectors.joining(" "));
         return """
+                #!/bin/sh
+                # Managed by skep. Runs at %s, or at once with the argument "now".
+                run=/run/skep-timers/%s state=%s grace=%s
                 minutes='%s' hours='%s'
                 days='%s' months='%s' weekdays='%s'
                 either_day=%s wall_clock=%s first_offset=%s changes='%s'
                 """.formatted(
-                                words(cron.minutes()),
-                                words(cron.hours()),
-                                words(cron.days()),
-                                words(cron.months()),
-                                words(cron.weekdays()),
-                                cron.eitherDay(),
-                                cron.followsWallClock(),
-                                rules.getOffset(FIRST).getTotalSeconds(),
-                                changes)
-                + IS_DUE;
+                        cron,
+                        script.name(),
+                        TimerCommands.stateOf(script.name()),
+                        Cron.GRACE.toSeconds(),
+                        words(cron.minutes()),
+                        words(cron.hours()),
+                        words(cron.days()),
+                        words(cron.months()),
+                        words(cron.weekdays()),
+                        cron.eitherDay(),
+                        cron.followsWallClock(),
+                        rules.getOffset(FIRST).getTotalSeconds(),
+                        changes);
     }
 
     private static String words(List<Integer> numbers) {

@@ -14,13 +14,8 @@ import io.skep.plans.schedule.Cron;
  * </ul>
  *
  * @param name unique on the host, and made of letters, digits, dots, dashes and underscores
- * @param always runs every minute, even while the code does, and has no {@code $time}
+ * @param always sets the variables of the code. It runs every minute, even while the code does, and has no {@code $time}
  * @param code is stored in the clear
  * @param queues whether a run on demand waits for the previous one instead of failing
  */
-record TimerScript(String name, Cron schedule, String always, String code, boolean queues) {
-
-    TimerScript(String name, Cron schedule, String code) {
-        this(name, schedule, "", code, false);
-    }
-}
+record TimerScript(String name, Cron schedule, String always, String code, boolean queues) {}

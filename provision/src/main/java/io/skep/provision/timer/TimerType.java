@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -17,13 +18,16 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.step.StepOnHost;
 import io.skep.provision.resource.OnHostType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +38,13 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     static final String STATUS = "status";
     static final Value ACTIVE = Values.text("active");
+
+    /** Which release's scripts for a spec a host has. */
+    private enum Match {
+        CURRENT,
+        EARLIER_RELEASE,
+        NONE
+    }
 
     TimerType() {}
 
@@ -52,10 +63,15 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     abstract List<TimerScript> scripts(Entries spec);
 
-    /** Returns the status of scripts that an earlier release rendered, or empty if the host has others. */
-    Optional<Value> statusOfEarlierRelease(ReadContext context, RefreshTarget target, Address host)
-            throws RemoteException, InterruptedException {
-        return Optional.empty();
+    /**
+     * Returns whether a file is what skep 0.3.0 wrote for this script. Such a file is not drift. It stays until the resource is
+     * updated or replaced.
+     */
+    abstract boolean isFromEarlierRelease(String file, TimerScript script);
+
+    /** Returns whether such a file has to go even if the spec is unchanged. */
+    boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
+        return false;
     }
 
     private TimerCommands commands(Entries spec) {
@@ -76,19 +92,45 @@ public abstract class TimerType extends OnHostType implements Pinning {
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
-        TimerCommands.Installed installed = commands(target.spec()).read(context.connectReadOnly(host), host);
+        ReadOnlyConnection connection = context.connectReadOnly(host);
+        TimerCommands.Installed installed = commands(target.spec()).read(connection, host);
         if (installed.digests().isEmpty()) {
             return new Observed.Absent();
         }
-        Optional<Entries> applied = Stream.concat(target.stored().stream(), target.desired().stream())
-                .filter(spec -> TimerCommands.digestsOf(scripts(spec)).equals(installed.digests()))
-                .findFirst();
-        Optional<Value> known =
-                applied.isPresent() ? Optional.of(ACTIVE) : statusOfEarlierRelease(context, target, host);
-        Value status = known.map(
-                        value -> installed.active() && installed.obstacle().isEmpty() ? value : Values.text("inactive"))
-                .orElse(Values.text("scripts differ"));
-        return new Observed.Present(applied.orElse(target.spec()).with(STATUS, status), Entries.NONE);
+        for (Entries spec : Stream.concat(target.stored().stream(), target.desired().stream())
+                .toList()) {
+            Match match = compare(connection, installed.digests(), scripts(spec));
+            if (match == Match.NONE) {
+                continue;
+            } else if (!installed.active() || installed.obstacle().isPresent()) {
+                return present(spec, Values.text("inactive"));
+            }
+            boolean outdated = match == Match.EARLIER_RELEASE && replacesEarlierRelease(context, target);
+            return present(spec, outdated ? Values.text("outdated") : ACTIVE);
+        }
+        return present(target.spec(), Values.text("scripts differ"));
+    }
+
+    private static Observed present(Entries spec, Value status) {
+        return new Observed.Present(spec.with(STATUS, status), Entries.NONE);
+    }
+
+    private Match compare(ReadOnlyConnection host, Map<String, String> digests, List<TimerScript> scripts)
+            throws RemoteException, InterruptedException {
+        if (!digests.keySet().equals(scripts.stream().map(TimerScript::name).collect(Collectors.toSet()))) {
+            return Match.NONE;
+        }
+        Match match = Match.CURRENT;
+        for (TimerScript script : scripts) {
+            if (!TimerCommands.digest(TimerFile.render(script)).equals(digests.get(script.name()))) {
+                if (!isFromEarlierRelease(
+                        EngineFiles.readText(host, TimerCommands.DIRECTORY + script.name()), script)) {
+                    return Match.NONE;
+                }
+                match = Match.EARLIER_RELEASE;
+            }
+        }
+        return match;
     }
 
     /** Refuses a host that cannot run timers. For a host that cannot be asked yet, the step does. */

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,9 +26,9 @@ class JobScriptTest {
             fi
             printf 'HTTP/1.0 200 OK\\r\\n\\r\\n'
             case $path in
-              /services/id/update?version=7) head -c ${length%?} > spec; echo $(cat spec) >> updates; echo '{}' ;;
+              /services/id/update?version=7) head -c ${length%?} > spec; { cat spec; echo; } >> updates; echo '{}' ;;
               /tasks*) head -n 1 tasks; sed -i '1{$!d}' tasks ;;
-              *) echo '{"ID":"id","Version":{"Index":7},"Spec":'"$(cat spec)"',"Endpoint":{},"JobStatus":{"JobIteration":{"Index":2}}}' ;;
+              *) printf '{"ID":"id","Version":{"Index":7},"Spec":%s,"PreviousSpec":{},"JobStatus":{"JobIteration":{"Index":2}}}\\n' "$(cat spec)" ;;
             esac
             """;
 
@@ -37,7 +39,7 @@ class JobScriptTest {
     void starts_the_job_once_its_earlier_tasks_have_stopped_and_records_the_result() throws Exception {
         write("spec", spec(0, "", 0));
 
-        assertThat(updates(task(1, "up", "running"), "[]", task(2, "up", "running"), task(2, "up", "complete")))
+        assertThat(updates(task(1, "up", "running"), "", task(2, "up", "running"), task(2, "up", "complete")))
                 .containsExactly(spec(600, "", 1), spec(600, "600 complete", 0));
     }
 
@@ -46,14 +48,14 @@ class JobScriptTest {
         write("spec", spec(0, "", 0));
         write("rival", spec(600, "600 complete", 0));
 
-        assertThat(updates("[]")).isEmpty();
+        assertThat(updates("")).isEmpty();
     }
 
     @Test
     void a_timer_with_another_schedule_does_nothing() throws Exception {
         write("spec", spec(0, "", 0).replace("@daily", "@weekly"));
 
-        assertThat(updates("[]")).isEmpty();
+        assertThat(updates("")).isEmpty();
     }
 
     @Test
@@ -79,6 +81,33 @@ class JobScriptTest {
                 .containsExactly(spec(600, "600 failed no file ab", 0));
     }
 
+    @Test
+    void text_that_looks_like_the_jobs_own_fields_is_sent_back_unchanged() throws Exception {
+        String global = """
+                {"Labels":{"MaxAttempts":"x","TotalCompletions":"0","a":",\\"PreviousSpec\\":{","io.skep.schedule":"@daily",\
+                "io.skep.schedule.replicas":"1","io.skep.schedule.result":"%s","io.skep.schedule.started":"%d",\
+                "io.skep.schedule.time_zone":"UTC"},"TaskTemplate":{"ContainerSpec":{"Labels":{"io.skep.schedule.started":"9"},\
+                "Args":["node.id==skep-schedule","]",":","","\\\\"],"Env":["A=Grüße  & %%s \\t\\u003c $(id) *"],\
+                "StopGracePeriod":9007199254740993},"Future":[[],{"a":1,"Endpoint":{}},null],\
+                "Placement":{"Constraints":["node.role==worker","node.id%s=skep-schedule"]}},"Mode":{"GlobalJob":{}}}\
+                """;
+        write("spec", global.formatted("", 0, "="));
+
+        assertThat(updates("", task(2, "up", "complete")))
+                .containsExactly(global.formatted("", 600, "!"), global.formatted("600 complete", 600, "="));
+    }
+
+    @Test
+    void an_incomplete_answer_is_never_sent_back() throws Exception {
+        write("spec", spec(0, "", 0).replaceFirst("}$", ""));
+
+        LocalShell.Result result = run("");
+
+        assertThat(result.exit()).isOne();
+        assertThat(result.output()).contains("the engine's answer is incomplete", "gave up on report");
+        assertThat(directory.resolve("updates")).isEmptyFile();
+    }
+
     private static String spec(int started, String result, int completions) {
         return """
                 {"Labels":{"io.skep.schedule":"@daily","io.skep.schedule.replicas":"1","io.skep.schedule.result":"%s",\
@@ -93,16 +122,24 @@ class JobScriptTest {
     }
 
     private List<String> updates(String... listings) throws IOException, InterruptedException {
+        LocalShell.Result result = run(listings);
+        assertThat(result.exit()).as(result.output()).isZero();
+        return Files.readAllLines(directory.resolve("updates"));
+    }
+
+    private LocalShell.Result run(String... listings) throws IOException, InterruptedException {
         LocalShell shell = new LocalShell(directory);
         shell.stub("docker", DOCKER);
         shell.stub("sleep", "");
         shell.stub("date", "echo 601");
-        write("tasks", String.join("\n", listings) + "\n");
+        write(
+                "tasks",
+                Stream.of(listings)
+                        .map(tasks -> "[" + tasks.replaceFirst(",$", "") + "]\n")
+                        .collect(Collectors.joining()));
         write("updates", "");
-        LocalShell.Result result = shell.run("set -euf; run=. time=600 deadline=900\n"
-                + JobScript.of("report", Cron.parse("@daily", "UTC")).code());
-        assertThat(result.exit()).as(result.output()).isZero();
-        return Files.readAllLines(directory.resolve("updates"));
+        TimerScript script = JobTimersType.script("report", Cron.parse("@daily", "UTC"));
+        return shell.run("set -euf; run=. time=600 deadline=900\n" + script.always() + script.code());
     }
 
     private void write(String file, String text) throws IOException {

@@ -127,9 +127,9 @@ class PruneScriptTest {
     private LocalShell.Result run(int day, List<String> services) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("removed"), "");
         PruneSpec spec = PruneSpec.of(Entries.NONE.with("keep", Values.texts(List.of("docker.io/library/mine"))));
+        TimerScript script = PruneType.script(spec, services);
         return new LocalShell(directory)
-                .run("set -euf; state=. now=" + day(day).getEpochSecond() + "\n"
-                        + PruneScript.of(spec, services).code());
+                .run("set -euf; state=. now=" + day(day).getEpochSecond() + "\n" + script.always() + script.code());
     }
 
     private static Instant day(int number) {

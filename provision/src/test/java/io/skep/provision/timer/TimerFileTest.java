@@ -3,8 +3,11 @@ package io.skep.provision.timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.LocalShell;
+import io.skep.provision.engine.spec.PruneSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +42,7 @@ class TimerFileTest {
         String loop = "for t in $(seq " + from + " 900 " + to + "); do if is_due $t; then echo $t; fi; done";
 
         assertThat(new LocalShell(directory)
-                        .run(TimerFile.isDue(cron) + loop)
+                        .run(TimerFile.definitions(new TimerScript("test", cron, "", "", false)) + loop)
                         .output()
                         .lines())
                 .isNotEmpty()
@@ -73,6 +76,28 @@ class TimerFileTest {
         install("echo $(($(cat clock) + 3600)) > clock; sh $0; sh $0 now");
 
         assertThat(tick("01:00", "")).isEqualTo("the previous run has not ended");
+    }
+
+    @Test
+    void recognizes_the_scripts_of_release_0_3_0_unless_they_were_edited_or_have_another_spec() {
+        JobTimersType jobs = new JobTimersType();
+        String job = Scripts.loadVerbatim(TimerFileTest.class, "job-0.3.0.txt");
+        TimerScript daily = JobTimersType.script("report", Cron.parse("@daily", "UTC"));
+        assertThat(jobs.isFromEarlierRelease(job, daily)).isTrue();
+        assertThat(jobs.isFromEarlierRelease(job.replace("patience=30", "patience=3"), daily))
+                .isFalse();
+        assertThat(jobs.isFromEarlierRelease(job.replaceFirst("(?m)^days=.*\n", ""), daily))
+                .isFalse();
+        assertThat(jobs.isFromEarlierRelease(job, JobTimersType.script("report", Cron.parse("@weekly", "UTC"))))
+                .isFalse();
+
+        PruneType pruning = new PruneType();
+        String prune = Scripts.loadVerbatim(TimerFileTest.class, "prune-0.3.0.txt");
+        PruneSpec defaults = PruneSpec.of(Entries.NONE);
+        assertThat(pruning.isFromEarlierRelease(prune, PruneType.script(defaults, List.of())))
+                .isTrue();
+        assertThat(pruning.isFromEarlierRelease(prune, PruneType.script(defaults, List.of("web"))))
+                .isFalse();
     }
 
     @Test
@@ -112,7 +137,7 @@ class TimerFileTest {
         Files.createDirectories(directory.resolve("var/lib/skep/timers/test"));
         Path file = Files.writeString(
                 directory.resolve("timer"),
-                relocated(TimerFile.render(new TimerScript("test", Cron.parse("@hourly", "UTC"), code))));
+                relocated(TimerFile.render(new TimerScript("test", Cron.parse("@hourly", "UTC"), "", code, false))));
         Files.setLastModifiedTime(file, FileTime.from(at("00:01")));
     }
 
