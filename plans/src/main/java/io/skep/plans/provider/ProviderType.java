@@ -9,11 +9,11 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.FailureMessage;
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProviderObject;
-import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
@@ -93,10 +93,11 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
     /** Returns the refusal to store a secret in a state that is not encrypted. */
     public static Diagnostic encryptionRequired(String subject) {
         return Diagnostic.error(
-                        Providers.ENCRYPTION_REQUIRED,
+                        "State encryption required",
                         subject
                                 + " has sensitive values that the state must hold in full, and the state is not encrypted.")
                 .with(
+                        DiagnosticKind.ENCRYPTION_REQUIRED,
                         NextStep.manual(
                                 "Set SKEP_STATE_PASSPHRASE, or add an encryption block to skep { state { ... } }."),
                         NextStep.manual("If an earlier run has stored a state, encrypt it:"),

@@ -3,6 +3,7 @@ package io.skep.provision.setting;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -169,9 +170,8 @@ public final class SettingsOrder implements OrderRule {
     /** A setting that stops naming a host, such as a list of clients or targets, changes once that host's tasks have left. */
     private static void afterDrain(StepGraph graph, Address host, Collection<List<Placed>> settings) {
         List<Node> node = graph.steps(host.node());
-        // The swarm module's step is known here only by its stored name.
         node.stream()
-                .filter(step -> step.id().endsWith("-DrainNode"))
+                .filter(step -> step.step() instanceof Step.Drain)
                 .forEach(drain -> settings.stream()
                         .flatMap(List::stream)
                         .filter(each -> !each.step().remove()

@@ -27,6 +27,9 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
      */
     static final String VALID = "valid";
 
+    /** Starts the status of a certificate that is missing names, which follow. */
+    static final String WITHOUT_NAMES = "without ";
+
     private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
 
     /** Returns the status of the first certificate in the PEM text: {@link #VALID} or a description of its problem. */
@@ -51,7 +54,8 @@ record CertificateCheck(List<X509Certificate> issuers, String keyType, SortedSet
         TreeSet<String> missing = new TreeSet<>(names);
         missing.removeAll(SubjectAltNames.fromCertificate(certificate));
         return Validity.renewalReason(certificate, now)
-                .or(() -> missing.isEmpty() ? Optional.empty() : Optional.of("without " + String.join(", ", missing)))
+                .or(() ->
+                        missing.isEmpty() ? Optional.empty() : Optional.of(WITHOUT_NAMES + String.join(", ", missing)))
                 .or(() -> checkKeyUsage(certificate))
                 .or(() -> KeyType.configNameOf(certificate.getPublicKey()).equals(keyType)
                         ? Optional.empty()

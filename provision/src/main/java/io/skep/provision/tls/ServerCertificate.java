@@ -36,7 +36,9 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
         String status = new CertificateCheck(authority.trusted(), spec.keyType().configName(), names, spec.peer())
                 .status(certificate, now);
         // Plans store the status, which lists the missing names.
-        return status.startsWith("without ") && OpaqueValues.containsSecret(tls) ? "without a configured name" : status;
+        return status.startsWith(CertificateCheck.WITHOUT_NAMES) && OpaqueValues.containsSecret(tls)
+                ? "without a configured name"
+                : status;
     }
 
     /**

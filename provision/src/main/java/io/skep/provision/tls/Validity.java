@@ -11,8 +11,14 @@ public final class Validity {
 
     private static final Duration RENEWAL_WINDOW = Duration.ofDays(30);
     private static final int LIFETIME_DIVISOR = 3;
+    private static final String ENDS_ON = "ends on ";
 
     private Validity() {}
+
+    /** Returns whether a certificate's status says that it still works, but is due for renewal. */
+    public static boolean isEndingSoon(String status) {
+        return status.startsWith(ENDS_ON);
+    }
 
     /** Returns when the certificate expires. */
     public static Instant expiry(X509Certificate certificate) {
@@ -42,7 +48,7 @@ public final class Validity {
         }
         return now.isBefore(renewalTime(certificate))
                 ? Optional.empty()
-                : Optional.of("ends on " + formatDate(expiry(certificate)));
+                : Optional.of(ENDS_ON + formatDate(expiry(certificate)));
     }
 
     /** Formats an instant as an ISO date in UTC. */

@@ -140,15 +140,14 @@ final class Ordering {
     }
 
     /**
-     * Returns whether the plan reboots a running host. A reboot is recognized by the step that waits for the host,
-     * which is named {@code ReachHost} in saved plans. A host that was not ready has that step too, but does not count
-     * because it was not in service.
+     * Returns whether the plan reboots a running host. A reboot is recognized by the step that waits for the host.
+     * A host that was not ready has that step too, but does not count because it was not in service.
      */
     static boolean reboots(StepGraph graph, PlanContext context, Address host) {
         return context.change(host) instanceof Change.Update update
                 && update.differences().stream()
                         .noneMatch(difference -> difference.path().equals("ready"))
-                && graph.steps(host).stream().anyMatch(step -> step.id().endsWith("ReachHost"));
+                && graph.steps(host).stream().anyMatch(step -> step.step() instanceof Step.AwaitHost);
     }
 
     /**

@@ -170,5 +170,5 @@ class OutageTest {
 
     private record CreateHost(Address address) implements ExternalStep {}
 
-    private record ReachHost(Address address) implements ExternalStep {}
+    private record ReachHost(Address address) implements ExternalStep, Step.AwaitHost {}
 }

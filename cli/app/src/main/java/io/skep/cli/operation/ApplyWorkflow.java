@@ -222,7 +222,7 @@ public final class ApplyWorkflow {
     private static String incompleteSummary(ApplyResult result, String elapsed) {
         String status = result.interrupted() ? "Stopped" : "Failed";
         String failedConditions = result.failed().stream()
-                .filter(failure -> failure.stepId().endsWith("/conditions"))
+                .filter(ApplyResult.Failure::isOfConditions)
                 .map(failure -> "\n" + failure.address() + ": " + failure.error())
                 .collect(Collectors.joining());
         return failedConditions + "\n" + status + " after " + elapsed + ". Steps: "

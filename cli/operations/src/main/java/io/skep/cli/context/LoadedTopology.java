@@ -2,7 +2,6 @@ package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
 import io.skep.plans.core.apply.TopologyValueResolver;
-import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
@@ -15,6 +14,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.files.TerraformVariableFiles;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -86,7 +86,7 @@ public record LoadedTopology(
 
     /** Returns whether the topology could not be read because a provider's schema could not. */
     public boolean lacksProvider() {
-        return problems.stream().anyMatch(problem -> problem.summary().equals(ProviderCatalog.UNUSABLE));
+        return problems.stream().anyMatch(DiagnosticKind.PROVIDER_UNUSABLE::matches);
     }
 
     /** Returns a copy that has the state's resources for a topology, and only warns of the providers. It must not be planned. */
@@ -110,7 +110,7 @@ public record LoadedTopology(
                 Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),
                 List.of(),
                 problems.stream()
-                        .filter(problem -> problem.summary().equals(ProviderCatalog.UNUSABLE))
+                        .filter(DiagnosticKind.PROVIDER_UNUSABLE::matches)
                         .map(problem -> problem.asWarning()
                                 .withHint("The state stands in for the topology. Run `skep validate` for details."))
                         .toList(),

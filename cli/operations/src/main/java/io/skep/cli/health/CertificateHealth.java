@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.ServerCertificate;
+import io.skep.provision.tls.Validity;
 import io.skep.swarm.status.CertificateExpiry;
 import io.skep.swarm.status.NodeStatus;
 import java.time.Duration;
@@ -113,7 +114,7 @@ public record CertificateHealth(
                 status(address, cluster.observed(address))
                         .filter(status -> !status.equals(ServerCertificate.VALID))
                         .map(status -> problem(
-                                kind == Purpose.ENGINE && !status.startsWith("ends on "),
+                                kind == Purpose.ENGINE && !Validity.isEndingSoon(status),
                                 address.label(),
                                 describe(kind, address, status),
                                 remedies.apply())));

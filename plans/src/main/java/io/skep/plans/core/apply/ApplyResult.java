@@ -42,7 +42,17 @@ public record ApplyResult(
             Optional<String> convergenceOutcome,
             Optional<CapacityShortage> shortage,
             List<NextStep> nextSteps)
-            implements Advised {}
+            implements Advised {
+
+        /** Returns whether this is no step's failure, but that of the conditions of a resource that the plan did not touch. */
+        public boolean isOfConditions() {
+            return stepId.equals(conditionsId(address));
+        }
+
+        static String conditionsId(Address address) {
+            return address + "/conditions";
+        }
+    }
 
     public ApplyResult {
         completed = List.copyOf(completed);

@@ -53,7 +53,7 @@ final class DeferredConditions {
                                         .toList())
                         .findFirst();
                 failed.ifPresent(condition -> failures.add(new ApplyResult.Failure(
-                        address + "/conditions",
+                        ApplyResult.Failure.conditionsId(address),
                         address,
                         "Conditions of " + address,
                         "a condition failed (" + condition.location() + "): " + condition.messageText(),

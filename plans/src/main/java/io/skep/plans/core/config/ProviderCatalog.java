@@ -5,8 +5,6 @@ import io.skep.plans.resource.Address;
 /** Gives the blocks of Terraform's providers their types. Both methods throw a {@link UserError} that says why they cannot. */
 public interface ProviderCatalog {
 
-    /** The summary of the error for a block whose schema could not be loaded. */
-    String UNUSABLE = "Cannot use provider";
     /** Returns the type of a {@code provider} block, for a version that matches the constraint. */
     BlockType configuration(String source, String constraint);
 

@@ -14,6 +14,12 @@ import io.skep.plans.text.value.Value.Entries;
  */
 public interface Step {
 
+    /** Moves the tasks off a node. The rules of other modules find the step by this type. */
+    interface Drain extends Step {}
+
+    /** Waits until a host that was started or rebooted responds. The rules of other modules find the step by this type. */
+    interface AwaitHost extends Step {}
+
     /** Returns the address of the resource that this step changes. */
     Address address();
 

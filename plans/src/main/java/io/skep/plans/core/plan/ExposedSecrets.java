@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 /** Finds values that a state holds in clear although they are sensitive, usually because they were marked later. */
 public final class ExposedSecrets {
+    /** A saved plan tells what it does to secrets only by these two summaries, so their wording is part of its format. */
     private static final String SUMMARY = "Sensitive values in the state";
 
     private static final String MARKS = "Sensitive values not marked in the state";

@@ -17,8 +17,8 @@ import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
@@ -30,10 +30,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Creates a plan: locks and loads the state, refreshes all resources and runs the {@link Planner}. Changes nothing,
- * except that it initializes the state if there is none.
+ * Creates a plan: locks and loads the state, refreshes all resources, asks the providers, drafts a plan with the {@link Planner},
+ * and plans again if the rules had to survey its changes. Changes nothing, except that it initializes the state if there is none.
  */
 public final class PlanOperation {
     private final OperationContext context;
@@ -60,18 +61,11 @@ public final class PlanOperation {
             RefreshSnapshot refresh = refresh(topology, state, options);
             onRefresh.accept(refresh);
             Map<Address, Decision> decisions = decide(topology, state, refresh, options);
-            PlanResult result = plan(topology, state, refresh, options, refresh.surveys(), decisions);
-            // With its lineage stored, planning again produces an identical plan.
-            if (stored.isEmpty() && !requiresEncryption(result)) {
-                context.store().create(state.topology(), state.lineage());
+            PlanResult draft = plan(topology, state, refresh, options, refresh.surveys(), decisions);
+            if (stored.isEmpty()) {
+                storeLineage(state, draft);
             }
-            List<Record> surveys = new ArrayList<>(refresh.surveys());
-            if (options.refresh() && result.plan().isPresent()) {
-                surveys.addAll(surveyChanges(result.plan().get(), state, refresh));
-            }
-            return surveys.size() == refresh.surveys().size()
-                    ? result
-                    : plan(topology, state, refresh, options, surveys, decisions);
+            return replanWithSurveyedChanges(draft, topology, state, refresh, options, decisions);
         }
     }
 
@@ -117,6 +111,27 @@ public final class PlanOperation {
         return topology.with(desired);
     }
 
+    /**
+     * Some rules know what to read from the hosts only once they see the changes, such as the size of a volume that moves. The
+     * planner reads nothing, so it runs a second time with what they found. Returns the draft if they needed nothing.
+     */
+    private PlanResult replanWithSurveyedChanges(
+            PlanResult draft,
+            Topology topology,
+            State state,
+            RefreshSnapshot refresh,
+            PlanOptions options,
+            Map<Address, Decision> decisions)
+            throws InterruptedException {
+        if (!options.refresh() || draft.plan().isEmpty()) {
+            return draft;
+        }
+        List<Record> found = surveyChanges(draft.plan().get(), state, refresh);
+        List<Record> surveys =
+                Stream.concat(refresh.surveys().stream(), found.stream()).toList();
+        return found.isEmpty() ? draft : plan(topology, state, refresh, options, surveys, decisions);
+    }
+
     private List<Record> surveyChanges(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
         ReadContext view = new Refresher(context).readContext(state, refresh);
         OrderRule.SurveyScope scope = new OrderRule.SurveyScope(
@@ -135,10 +150,14 @@ public final class PlanOperation {
         return surveys;
     }
 
-    /** An unencrypted state, even an empty one, would be rejected once the user has set a key. */
-    private static boolean requiresEncryption(PlanResult result) {
-        return result.diagnostics().list().stream()
-                .anyMatch(diagnostic -> diagnostic.summary().equals(Providers.ENCRYPTION_REQUIRED));
+    /**
+     * With its lineage stored, planning again produces an identical plan. But an unencrypted state, even an empty one, would be
+     * rejected once the user has set the key that the plan asks for.
+     */
+    private void storeLineage(State state, PlanResult draft) {
+        if (draft.diagnostics().list().stream().noneMatch(DiagnosticKind.ENCRYPTION_REQUIRED::matches)) {
+            context.store().create(state.topology(), state.lineage());
+        }
     }
 
     private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {

@@ -107,9 +107,10 @@ final class AccessEvaluator {
                 return entries.get(access.name());
             }
             Diagnostic diagnostic = Diagnostic.error(
-                    "Unsupported attribute",
-                    "This object does not have an attribute named \"" + access.name() + "\".",
-                    access.nameRange());
+                            "Unsupported attribute",
+                            "This object does not have an attribute named \"" + access.name() + "\".",
+                            access.nameRange())
+                    .with(new EvaluationFailure.MissingAttribute(access.name()));
             throw EvaluationFailure.of(
                     diagnostic.suggesting(access.name(), entries.entries().keySet()), access, scope);
         }

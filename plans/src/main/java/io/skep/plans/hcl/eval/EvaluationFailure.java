@@ -25,6 +25,9 @@ public final class EvaluationFailure extends RuntimeException {
 
     private final transient List<Diagnostic> diagnostics;
 
+    /** Marks the diagnostic for an object that lacks an attribute. */
+    public record MissingAttribute(String name) implements Diagnostic.Extra {}
+
     public EvaluationFailure(List<Diagnostic> diagnostics) {
         super(
                 diagnostics.isEmpty()

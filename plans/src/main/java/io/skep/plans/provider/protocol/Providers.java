@@ -7,9 +7,6 @@ import io.skep.plans.text.value.Value;
 
 /** The providers of one run. Nothing is started before it is needed. Thread-safe. */
 public interface Providers extends AutoCloseable {
-    /** The summary of the error for a plan that needs {@link #canStoreSecrets}. */
-    String ENCRYPTION_REQUIRED = "State encryption required";
-
     /** For a run that must not reach any provider. */
     Providers NONE = new Providers() {
         @Override

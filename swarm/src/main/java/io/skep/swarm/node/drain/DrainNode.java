@@ -1,6 +1,7 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -20,7 +21,7 @@ import java.util.Set;
  * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
  * node is not drained.
  */
-public record DrainNode(Address address) implements ClusterStep {
+public record DrainNode(Address address) implements ClusterStep, Step.Drain {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
 

@@ -8,6 +8,7 @@ import io.skep.plans.core.config.blocks.ProviderDeclarations.Requirement;
 import io.skep.plans.core.config.blocks.UnloadedType;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -25,6 +26,7 @@ import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -194,8 +196,10 @@ final class ModuleProviders {
             return Optional.of(
                     loader.apply(catalog.orElseThrow(() -> new UserError("This command cannot use providers."))));
         } catch (UserError e) {
-            evaluation.report(Diagnostic.error(ProviderCatalog.UNUSABLE, String.valueOf(e.getMessage()), range)
-                    .with(NextStep.of(e)));
+            List<Diagnostic.Extra> extras = new ArrayList<>(NextStep.of(e));
+            extras.add(DiagnosticKind.PROVIDER_UNUSABLE);
+            evaluation.report(Diagnostic.error("Cannot use provider", String.valueOf(e.getMessage()), range)
+                    .with(extras));
             return Optional.empty();
         }
     }

@@ -67,8 +67,9 @@ public final class EvaluationState {
 
     /** The evaluator knows only that an object lacks an attribute, and not that hosts differ by their driver. */
     private static Diagnostic explainCloudId(Diagnostic error, Expression expression) {
-        boolean lacksCloudId = error.summary().equals("Unsupported attribute")
-                && CloudId.outputs().stream().anyMatch(name -> error.detail().contains("\"" + name + "\""))
+        boolean lacksCloudId = CloudId.outputs().stream()
+                        .map(EvaluationFailure.MissingAttribute::new)
+                        .anyMatch(error.extras()::contains)
                 && ExpressionPrinter.print(expression).matches("(?s).*\\b(host|each)\\..*");
         return lacksCloudId
                 ? error.withHint(

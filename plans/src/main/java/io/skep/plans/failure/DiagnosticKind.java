@@ -1,0 +1,15 @@
+package io.skep.plans.failure;
+
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+
+/** Marks a diagnostic that other code acts on, so that its wording is free to change. A saved plan does not keep the mark. */
+public enum DiagnosticKind implements Diagnostic.Extra {
+    /** The plan would store a secret in full, and the state is not encrypted. */
+    ENCRYPTION_REQUIRED,
+    /** The schema of a block's provider could not be loaded. */
+    PROVIDER_UNUSABLE;
+
+    public boolean matches(Diagnostic diagnostic) {
+        return diagnostic.extras().contains(this);
+    }
+}
