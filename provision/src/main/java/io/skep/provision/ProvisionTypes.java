@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.archive.ArchiveBlock;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
@@ -65,12 +64,12 @@ public final class ProvisionTypes {
     }
 
     /**
-     * Returns the block types {@code engine}, {@code archive} and {@code tls}, and those of the host settings. A host's own engine is configured inside
+     * Returns the block types {@code engine} and {@code tls}, and those of the host settings. A host's own engine is configured inside
      * its host block.
      */
     public static List<BlockType> blocks() {
         Stream<BlockType> settings = Stream.of(SettingKind.values()).map(SettingBlock::new);
-        return Stream.concat(Stream.of(new EngineBlock(), new ArchiveBlock(), new TlsBlock()), settings)
+        return Stream.concat(Stream.of(new EngineBlock(), new TlsBlock()), settings)
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The spec of an archive. The file is empty while it is unknown. */
 public record ArchiveSpec(Optional<String> file, List<String> build) {
-    private static final SpecReader<ArchiveSpec> READER = SpecReader.of(ArchiveSpec.class, ArchiveBlock.SCHEMA);
+    private static final SpecReader<ArchiveSpec> READER = SpecReader.of(ArchiveSpec.class, ArchiveType.SCHEMA);
 
     public static ArchiveSpec of(Entries spec) {
         return READER.read(spec);

@@ -1,10 +1,10 @@
 package io.skep.provision.archive;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.Declared;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -12,7 +12,9 @@ import io.skep.plans.rehearsal.Sandboxed;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -24,10 +26,18 @@ import java.util.function.Consumer;
  * The {@code archive} resource type: an image archive in the format that {@code docker load} reads, stored on the
  * machine that runs skep.
  */
-public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
+public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ARCHIVE;
+
+    /** The file and its build command. These are the only arguments, and the only values that a plan compares. */
+    static final Schema SCHEMA = Schema.of(
+            Attribute.required("file", new Type.Text(), "The image archive, relative to the topology's directory."),
+            Attribute.optional(
+                    "build",
+                    new Type.ListOf(new Type.Text(), true),
+                    "A command that creates the file if it is missing. Runs in the topology's directory."));
 
     @Override
     public String kind() {
@@ -53,7 +63,7 @@ public final class ArchiveType implements ResourceType, Sandboxed, Rehearsable {
 
     @Override
     public Schema schema() {
-        return ArchiveBlock.SCHEMA;
+        return SCHEMA;
     }
 
     @Override

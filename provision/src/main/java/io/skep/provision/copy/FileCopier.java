@@ -1,5 +1,6 @@
 package io.skep.provision.copy;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.UserError;
 import io.skep.provision.ssh.FileTree;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
                 copyFile(from, entry, to);
             }
         } catch (IOException e) {
-            throw new UserError("Cannot copy " + from + " to " + to + ": " + reason(e), e);
+            throw new UserError("Cannot copy " + from + " to " + to + ": " + FailureMessage.of(e), e);
         }
     }
 
@@ -87,16 +88,11 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
         try {
             return tree(location).stat(location.path());
         } catch (IOException e) {
-            throw new UserError("Cannot access " + location + ": " + reason(e), e);
+            throw new UserError("Cannot access " + location + ": " + FailureMessage.of(e), e);
         }
     }
 
     private FileTree tree(CopyLocation location) {
         return trees.apply(location.host());
-    }
-
-    private static String reason(IOException e) {
-        String message = e.getMessage();
-        return message == null ? e.getClass().getSimpleName() : message;
     }
 }

@@ -1,7 +1,6 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.remote.Command;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +21,13 @@ import java.util.regex.Pattern;
 record DetachedScripts(String id) {
 
     static final String STATE_PREFIX = "skep-state ";
+
+    /**
+     * Points the docker CLI in skep's own commands, but not in a user's, at the host's engine. DOCKER_HOST overrides root's
+     * current context; the other variables may come from /etc/environment.
+     */
+    static final String SELECT_LOCAL_ENGINE =
+            "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION; export DOCKER_HOST=unix:///var/run/docker.sock";
 
     private static final String BASE_DIRECTORY = "/var/lib/skep/steps";
     private static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,120}");
@@ -48,9 +54,9 @@ record DetachedScripts(String id) {
                 "[ ! -e " + directory + "/told ] || mv " + directory + " " + directory + ".told.$$",
                 "mkdir -p " + directory,
                 "[ -e " + directory + "/rc ] || [ -L " + directory + "/begun ] || {",
-                "  printf '%s\\n' " + quote(command.line()) + " > " + directory + "/command.$$",
+                "  printf '%s\\n' " + Command.quote(command.line()) + " > " + directory + "/command.$$",
                 "  mv " + directory + "/command.$$ " + directory + "/command",
-                "  printf '%s\\n' " + quote(runner()) + " > " + directory + "/run.$$",
+                "  printf '%s\\n' " + Command.quote(runner()) + " > " + directory + "/run.$$",
                 "  mv " + directory + "/run.$$ " + directory + "/run",
                 "  if [ -d /run/systemd/system ]; then",
                 "    systemd-run --quiet --collect --unit=skep-" + id + " sh " + directory + "/run ||",
@@ -129,7 +135,7 @@ record DetachedScripts(String id) {
         return String.join(
                 "\n",
                 "export LC_ALL=C HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-                LocalEngine.SELECT_SCRIPT,
+                SELECT_LOCAL_ENGINE,
                 "cd /",
                 "ln -s \"$$\" " + directory + "/begun || exit 0",
                 "sh " + directory + "/command > " + directory + "/out 2>&1 < /dev/null",
@@ -140,9 +146,5 @@ record DetachedScripts(String id) {
 
     private String directory() {
         return BASE_DIRECTORY + "/" + id;
-    }
-
-    private static String quote(String arg) {
-        return Command.quoteAll(List.of(arg));
     }
 }

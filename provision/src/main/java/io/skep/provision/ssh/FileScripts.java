@@ -1,7 +1,6 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.remote.Command;
-import java.util.List;
 
 /**
  * Generates the shell scripts that transfer files to and from a host. They run as root and pass the content through
@@ -28,25 +27,21 @@ final class FileScripts {
                 "\n",
                 "set -eu",
                 "umask 022",
-                "mkdir -p -- " + quote(directory),
+                "mkdir -p -- " + Command.quote(directory),
                 "umask 077",
-                "new=" + quote(path + ".skep-new") + ".$$",
+                "new=" + Command.quote(path + ".skep-new") + ".$$",
                 "trap 'rm -f -- \"$new\"' EXIT",
                 "cat > \"$new\"",
                 "[ \"$(wc -c < \"$new\")\" -eq " + size + " ] || { echo 'the upload broke off' >&2; exit "
                         + EXIT_TRUNCATED + "; }",
                 "chown root:root -- \"$new\"",
-                "chmod " + quote(mode) + " -- \"$new\"",
+                "chmod " + Command.quote(mode) + " -- \"$new\"",
                 "sync -- \"$new\"",
-                "mv -fT -- \"$new\" " + quote(path));
+                "mv -fT -- \"$new\" " + Command.quote(path));
     }
 
     /** Returns a script that prints a file, or exits with {@link #EXIT_NOT_FOUND} if the file does not exist. */
     static String read(String path) {
-        return "[ -e " + quote(path) + " ] || exit " + EXIT_NOT_FOUND + "\ncat -- " + quote(path);
-    }
-
-    private static String quote(String arg) {
-        return Command.quoteAll(List.of(arg));
+        return "[ -e " + Command.quote(path) + " ] || exit " + EXIT_NOT_FOUND + "\ncat -- " + Command.quote(path);
     }
 }

@@ -8,7 +8,6 @@ import io.skep.provision.ssh.transport.LinkLostException;
 import io.skep.provision.ssh.transport.SessionSlot;
 import io.skep.provision.ssh.transport.SshLink;
 import io.skep.provision.ssh.transport.SshSessions;
-import io.skep.provision.ssh.transport.UnixSocketChannel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,8 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.common.SSHPacket;
+import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
+import net.schmizz.sshj.connection.channel.direct.AbstractDirectChannel;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /**
@@ -92,7 +94,7 @@ final class SocketDialer {
     }
 
     private void checkSocketExists(String socketPath) throws RemoteException, InterruptedException {
-        String test = "test -S " + Command.quoteAll(List.of(socketPath));
+        String test = "test -S " + Command.quote(socketPath);
         try (SessionSlot slot = sessions.openForCommand()) {
             RemoteExec.RemoteExecResult result = new RemoteExec(
                             host,
@@ -270,6 +272,26 @@ final class SocketDialer {
             public void close() {
                 tunnel.closer().run();
             }
+        }
+    }
+
+    /**
+     * A channel to a Unix socket on the host: {@code direct-streamlocal@openssh.com}, section 2.4 of OpenSSH's PROTOCOL
+     * file.
+     */
+    private static final class UnixSocketChannel extends AbstractDirectChannel {
+
+        private final String socketPath;
+
+        UnixSocketChannel(Connection connection, String socketPath) {
+            super(connection, "direct-streamlocal@openssh.com");
+            this.socketPath = socketPath;
+        }
+
+        @Override
+        protected SSHPacket buildOpenReq() {
+            // A string and a number follow the path; both are reserved.
+            return super.buildOpenReq().putString(socketPath).putString("").putUInt32(0);
         }
     }
 }

@@ -120,7 +120,7 @@ final class SshConnection implements Connection {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RemoteExec.RemoteExecResult result = exec(
                 command.line(),
-                LocalEngine.SELECT_SCRIPT + "\n" + command.line(),
+                DetachedScripts.SELECT_LOCAL_ENGINE + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),
@@ -309,7 +309,7 @@ final class SshConnection implements Connection {
             paths.forEach(path -> scripts.add(FileScripts.read(path)));
             // No file or output can contain a random boundary, and the host needs no temporary file.
             String boundary = "skep-" + UUID.randomUUID();
-            String script = LocalEngine.SELECT_SCRIPT + "\nfor script in " + Command.quoteAll(scripts)
+            String script = DetachedScripts.SELECT_LOCAL_ENGINE + "\nfor script in " + Command.quoteAll(scripts)
                     + "; do\nsh -c \"$script\" < /dev/null\nprintf '%s%03d' " + boundary + " \"$?\"\nprintf %s "
                     + boundary
                     + " >&2\ndone";

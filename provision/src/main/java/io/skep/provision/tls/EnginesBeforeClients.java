@@ -25,9 +25,7 @@ public final class EnginesBeforeClients implements OrderRule {
         for (Node node : graph.steps()) {
             Address client = node.step().address();
             if (node.step() instanceof IssueClientCertificate && planContext.change(client) instanceof Change.Update) {
-                engines.stream()
-                        .filter(engine -> !graph.comesAfter(/* later= */ engine, /* earlier= */ node))
-                        .forEach(engine -> graph.orderAfter(node, engine));
+                engines.forEach(engine -> graph.orderAllAfter(List.of(node), engine));
             }
         }
         return List.of();

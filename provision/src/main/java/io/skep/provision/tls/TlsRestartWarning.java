@@ -5,7 +5,6 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
@@ -34,16 +33,13 @@ public final class TlsRestartWarning implements OrderRule {
                 .collect(Collectors.toCollection(TreeSet::new));
         return engines.isEmpty()
                 ? List.of()
-                : List.of(new Diagnostic(
-                        Severity.WARNING,
-                        "Engines will restart to load their certificates",
-                        "The containers on "
-                                + engines.stream().map(Address::label).collect(Collectors.joining(", "))
-                                + " will restart with the engine. Clients must wait until it is back.",
-                        null,
-                        List.of(),
-                        "To keep containers running on an engine outside a swarm, set options = { \"" + LIVE_RESTORE
-                                + "\" = true }."));
+                : List.of(Diagnostic.warning(
+                                "Engines will restart to load their certificates",
+                                "The containers on "
+                                        + engines.stream().map(Address::label).collect(Collectors.joining(", "))
+                                        + " will restart with the engine. Clients must wait until it is back.")
+                        .withHint("To keep containers running on an engine outside a swarm, set options = { \""
+                                + LIVE_RESTORE + "\" = true }."));
     }
 
     private static boolean restartsContainers(Change change) {

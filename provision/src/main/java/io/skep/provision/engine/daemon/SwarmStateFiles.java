@@ -61,7 +61,7 @@ public final class SwarmStateFiles {
                 .toString();
         return damaged.stream()
                 .map(path -> path.endsWith(START_SETTINGS)
-                        ? Command.quoteAll(List.of("echo", settings)) + " > " + Command.quoteAll(List.of(path))
+                        ? Command.quoteAll(List.of("echo", settings)) + " > " + Command.quote(path)
                         : Command.quoteAll(List.of("rm", path)))
                 .collect(Collectors.joining(" && "));
     }

@@ -1,7 +1,6 @@
 package io.skep.provision.engine.installer;
 
 import io.skep.plans.remote.Command;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -43,8 +42,7 @@ public record InstallerFile(String location, boolean isUrl, String sha256) {
                   rm -f "$packed"
                   refuse %3$s" is not the file that is asked for: its SHA-256 is $found, not %4$s"
                 fi
-                """.formatted(
-                        remotePath, isUrl ? downloadScript(location) : "", Command.quoteAll(List.of(location)), sha256);
+                """.formatted(remotePath, isUrl ? downloadScript(location) : "", Command.quote(location), sha256);
     }
 
     /** Returns a script fragment that downloads a URL to the file {@code $packed} atomically. */
@@ -59,6 +57,6 @@ public record InstallerFile(String location, boolean isUrl, String sha256) {
                   refuse 'there is neither curl nor wget to fetch with; fetch it on your machine and name it as file'
                 fi || { rm -f "$packed.part"; refuse %1$s' cannot be fetched'; }
                 mv "$packed.part" "$packed"
-                """.formatted(Command.quoteAll(List.of(location)));
+                """.formatted(Command.quote(location));
     }
 }

@@ -28,8 +28,7 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
         EngineHost host = EngineHost.of(context, address);
         EngineSpec engine = EngineSpec.of(spec);
         if (!(EngineSources.find(host.facts(), engine).orElse(null) instanceof EngineInstaller.Removable installer)
-                || (host.readStatus().installed()
-                        && !host.connection().query(installer.checkOrigin()).isSuccess())) {
+                || hasEngineFromAnotherSource(host, installer)) {
             context.progress(
                     "warning: the engine on " + host.name()
                             + " was not uninstalled, because it did not come from the packages or archive that its block names");
@@ -51,5 +50,12 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
                         .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
                         .orElse("/var/lib/docker"));
         return Entries.NONE;
+    }
+
+    /** A host without an engine has none, so that an interrupted uninstallation is completed. */
+    private static boolean hasEngineFromAnotherSource(EngineHost host, EngineInstaller installer)
+            throws RemoteException, InterruptedException {
+        return host.readStatus().installed()
+                && !host.connection().query(installer.checkOrigin()).isSuccess();
     }
 }

@@ -162,7 +162,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
             case HostTrust.KnownHosts(Path file)
             when endpoint.via().isPresent() -> "add the host key of " + name + " to " + file;
             case HostTrust.KnownHosts(Path file) -> {
-                String quoted = Command.quoteAll(List.of(file.toString()));
+                String quoted = Command.quote(file.toString());
                 yield "run: " + (knownKeys.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
                         + "ssh-keyscan -p " + endpoint.port() + " " + endpoint.address() + " >> " + quoted;
             }

@@ -69,7 +69,7 @@ public record SshConfigRenderer(
      * passes that path to a shell unquoted.
      */
     private void appendProxy(StringBuilder text, String jump) {
-        String path = Command.quoteAll(List.of(file.toString()));
+        String path = Command.quote(file.toString());
         if (path.equals(file.toString()) && !path.contains("%")) {
             appendOption(text, "ProxyJump", jump);
         } else {

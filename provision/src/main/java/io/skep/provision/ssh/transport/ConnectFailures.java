@@ -1,5 +1,6 @@
 package io.skep.provision.ssh.transport;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
 import java.io.IOException;
@@ -22,7 +23,7 @@ final class ConnectFailures {
 
     /** Returns whether the server is up, but refused to talk to this address. */
     static boolean isTurnedAway(RemoteException failure) {
-        return messageOf(failure).endsWith(TURNED_AWAY);
+        return FailureMessage.of(failure).endsWith(TURNED_AWAY);
     }
 
     /** Returns the error for a failed attempt, given the start of what the server sent. */
@@ -42,30 +43,31 @@ final class ConnectFailures {
             case NoRouteToHostException _ ->
                 "no route to host; check that the address is correct and the machine is running";
             case ConnectException refused
-            when messageOf(refused).contains("refused") ->
+            when FailureMessage.of(refused).contains("refused") ->
                 "connection refused; check that the host is running and its SSH server listens on this port";
             case SocketTimeoutException _ ->
                 "connection timed out; check that the address is correct and the firewall allows SSH";
             case UnknownHostException _ ->
                 "the host name does not resolve; set address to an IP address in the driver block";
             case SSHException negotiation
-            when messageOf(negotiation).contains("settlement") ->
-                "its SSH server has no algorithm in common with skep: " + messageOf(negotiation);
+            when FailureMessage.of(negotiation).contains("settlement") ->
+                "its SSH server has no algorithm in common with skep: " + FailureMessage.of(negotiation);
             case SSHException certificate
-            when messageOf(certificate).contains("certificate check failed") ->
-                "its host certificate is invalid: " + messageOf(certificate);
+            when FailureMessage.of(certificate).contains("certificate check failed") ->
+                "its host certificate is invalid: " + FailureMessage.of(certificate);
             case SSHException timeout
             when timeout.getCause() instanceof SocketTimeoutException ->
                 "the port is open, but no SSH server responds in time " + TimeLimits.HINT
                         + "; check that this is the SSH port";
             case SSHException other
-            when messageOf(other).contains("identification") ->
-                "the connection was closed before login (" + messageOf(other)
+            when FailureMessage.of(other).contains("identification") ->
+                "the connection was closed before login (" + FailureMessage.of(other)
                         + "); the host may still be booting, it may turn this address away after failed logins, or this is"
                         + " not its SSH port";
             case SSHException closed ->
-                "the connection was closed before login (" + messageOf(closed) + "); the host may still be booting";
-            default -> messageOf(failure);
+                "the connection was closed before login (" + FailureMessage.of(closed)
+                        + "); the host may still be booting";
+            default -> FailureMessage.of(failure);
         };
     }
 
@@ -74,13 +76,8 @@ final class ConnectFailures {
             case UnknownHostException _ -> false;
             case SSHException ssh ->
                 ssh.getDisconnectReason() != DisconnectReason.KEY_EXCHANGE_FAILED
-                        && !messageOf(ssh).contains("settlement");
+                        && !FailureMessage.of(ssh).contains("settlement");
             default -> true;
         };
-    }
-
-    private static String messageOf(Exception failure) {
-        String message = failure.getMessage();
-        return message == null ? failure.getClass().getSimpleName() : message;
     }
 }

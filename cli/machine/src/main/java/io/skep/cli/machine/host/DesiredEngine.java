@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.provision.engine.LatestEngine;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
@@ -46,19 +46,21 @@ public record DesiredEngine(String version, String source) {
         Optional<EngineInstaller> defaultInstaller = EngineSources.find(facts, EngineSpec.NONE);
 
         Optional<EngineInstaller> dockerInstaller = EngineSources.find(facts, EngineSpec.NONE, EngineSource.DOCKER);
-        if (dockerInstaller.isEmpty()
-                || isInstalledBy(defaultInstaller, connection)
-                || !isInstalledBy(dockerInstaller, connection)) {
-            return new DesiredEngine(LatestEngine.findVersion(host, connection, operationId), "");
-        }
-        EngineInstaller installer = dockerInstaller.get();
-        connection.runDetached(operationId, installer.prepare(facts, true), _ -> {});
+        boolean fromDocker = dockerInstaller.isPresent()
+                && !isInstalledBy(defaultInstaller, connection)
+                && isInstalledBy(dockerInstaller, connection);
+        EngineInstaller installer =
+                fromDocker ? dockerInstaller.orElseThrow() : EngineSources.require(host, facts, EngineSpec.NONE);
+        CommandResult update = connection.runDetached(operationId, installer.prepare(facts, true), _ -> {});
         List<String> versions = installer.parseVersions(
                 connection.query(installer.listVersions()).stdout());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": no Docker Engine package is available from " + installer.source());
+            String lastLine =
+                    update.stdout().lines().reduce("", (_, line) -> line).strip();
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source()
+                    + (update.isSuccess() ? "" : ". Updating the package index failed: " + lastLine));
         }
-        return new DesiredEngine(versions.getFirst(), DOCKER_SOURCE);
+        return new DesiredEngine(versions.getFirst(), fromDocker ? DOCKER_SOURCE : "");
     }
 
     private static boolean isInstalledBy(Optional<EngineInstaller> installer, Connection connection)

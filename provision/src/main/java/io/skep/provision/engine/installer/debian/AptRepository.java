@@ -3,7 +3,6 @@ package io.skep.provision.engine.installer.debian;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.facts.HostFacts;
-import java.util.List;
 
 /**
  * Docker's apt repository for Debian or Ubuntu, or a mirror of it. The URLs, channels and key fingerprint come from
@@ -124,9 +123,9 @@ public record AptRepository(String url, String suite, String channel, String fin
                 ? "apt update\n"
                 : EXIT_IF_CONFIGURED + "(\n" + AptScript.EXIT_IF_INDEXES_RECENT + "apt update\n)\n";
         return "umask 022"
-                + "\nurl=" + quote(repository.url())
+                + "\nurl=" + Command.quote(repository.url())
                 + "\npinned=" + repository.fingerprint()
-                + "\nwanted=" + quote(repository.sourcesEntry())
+                + "\nwanted=" + Command.quote(repository.sourcesEntry())
                 + "\nkey=" + AptRepository.KEYRING
                 + "\nlist=" + AptRepository.SOURCES_FILE
                 + "\n" + FUNCTIONS + updateScript + "\n" + ADD_REPOSITORY;
@@ -135,10 +134,6 @@ public record AptRepository(String url, String suite, String channel, String fin
     /** Returns a script that prints the URL's host name if it cannot be resolved and no proxy is configured. */
     static String dnsCheck(String url) {
         String server = url.replaceFirst("^[a-z]+:/+", "").replaceFirst("[:/].*", "");
-        return url.startsWith("file:") ? "exit 0\n" : DNS_CHECK_SCRIPT.replace("SERVER", quote(server));
-    }
-
-    private static String quote(String argument) {
-        return Command.quoteAll(List.of(argument));
+        return url.startsWith("file:") ? "exit 0\n" : DNS_CHECK_SCRIPT.replace("SERVER", Command.quote(server));
     }
 }

@@ -3,7 +3,6 @@ package io.skep.provision.engine.installer.rpm;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.DockerRepository;
 import io.skep.provision.facts.HostFacts;
-import java.util.List;
 
 /**
  * Docker's RPM repository, or a mirror of it. The signing key is downloaded once and accepted only if it has the pinned
@@ -55,7 +54,7 @@ record RpmRepository(String url, String channel, String fingerprint) {
               chmod 644 "$work/key"
               mv "$work/key" "$key"
             fi
-            """.formatted(key, Command.quoteAll(List.of(url)), fingerprint)
+            """.formatted(key, Command.quote(url), fingerprint)
                 + """
             cat > %s <<'END'
             [skep-docker]
