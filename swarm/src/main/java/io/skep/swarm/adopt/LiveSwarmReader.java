@@ -13,7 +13,6 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.legacy.LegacyImporter;
@@ -26,6 +25,7 @@ import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.SwarmContent;
 import io.skep.swarm.service.ServiceImporter;
+import io.skep.swarm.volume.SwarmVolume;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -121,7 +121,9 @@ public final class LiveSwarmReader {
                     host));
         }
         List<AdoptedResource> objects = readObjects(engine);
-        skipClusterVolumes(engine);
+        SwarmVolume.listAll(engine).stream()
+                .filter(SwarmVolume::isClusterVolume)
+                .forEach(volume -> skipped.add("cluster volume " + volume.name() + " cannot be adopted"));
         return new LiveSwarm(
                 Optional.of(SwarmDocument.toResource(membership.orElseThrow())),
                 nodes,
@@ -140,7 +142,7 @@ public final class LiveSwarmReader {
                     && !network.isIngress()
                     && checkAdoptable(Kinds.NETWORK, network.name(), network.labels())) {
                 objects.add(NetworkImporter.toResource(
-                        network, membership.orElseThrow().cluster().json()));
+                        network, membership.orElseThrow().cluster()));
             }
         }
         Map<ContentKind, Map<String, Entries>> contents = new EnumMap<>(ContentKind.class);
@@ -193,13 +195,5 @@ public final class LiveSwarmReader {
             return false;
         }
         return true;
-    }
-
-    private void skipClusterVolumes(EngineReader engine) throws RemoteException, InterruptedException {
-        for (JsonNode volume : engine.get(ApiPath.to("/volumes")).path("Volumes")) {
-            if (volume.has("ClusterVolume")) {
-                skipped.add("cluster volume " + volume.path("Name").asString("") + " cannot be adopted");
-            }
-        }
     }
 }

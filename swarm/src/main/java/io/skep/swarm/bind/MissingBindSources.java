@@ -10,7 +10,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.impact.PlannedNode;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -52,7 +51,7 @@ public final class MissingBindSources implements PlanCheck {
             Placement placement = swarm.placementOf(service);
             List<Address> hosts = swarm.nodes().stream()
                     .filter(node -> node.after()
-                            .filter(state -> PlannedNode.mayBe("active", state) && placement.capacityOf(state) > 0)
+                            .filter(state -> state.mayBe("active") && placement.capacityOf(state) > 0)
                             .isPresent())
                     .map(node -> node.address().host())
                     .toList();

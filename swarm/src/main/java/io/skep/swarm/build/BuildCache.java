@@ -7,10 +7,7 @@ import io.skep.swarm.build.transfer.EngineImages;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,8 +18,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Bounds what builds leave on their builder besides their images, whether they succeed or fail. */
 record BuildCache(ApplyContext context, EngineApi engine) {
@@ -59,34 +54,24 @@ record BuildCache(ApplyContext context, EngineApi engine) {
             engine.post(prune.with("keep-storage", Long.toString(limit)).with("reserved-space", Long.toString(limit)));
             return;
         }
-        JsonNode usage = engine.getObject(
-                ApiPath.to("/system/df").with("type", "build-cache").with("verbose", "true"));
-        List<JsonNode> newestFirst = usage.optional("BuildCache")
-                .filter(JsonNode::isArray)
-                .orElse(usage.at("/BuildCacheUsage/Items"))
-                .valueStream()
-                .sorted(Comparator.comparing(BuildCache::lastUse).reversed())
-                .toList();
+        List<EngineImages.CacheRecord> newestFirst = new EngineImages(engine)
+                .buildCache().stream()
+                        .sorted(Comparator.comparing(EngineImages.CacheRecord::lastUse)
+                                .reversed())
+                        .toList();
         List<String> excess = new ArrayList<>();
         long size = 0;
-        for (JsonNode entry : newestFirst) {
-            size += entry.path("Size").asLong(0);
+        for (EngineImages.CacheRecord entry : newestFirst) {
+            size += entry.size();
             if (size > limit) {
-                excess.add(entry.path("ID").asString(""));
+                excess.add(entry.id());
             }
         }
         for (List<String> ids : excess.stream()
                 .gather(Gatherers.windowFixed(RECORDS_PER_REQUEST))
                 .toList()) {
-            ObjectNode filters = EngineJson.object();
-            filters.putArray("id").add(String.join("|", ids));
-            engine.post(prune.with("all", "true").with("filters", EngineJson.write(filters)));
+            engine.post(prune.with("all", "true").withFilters(Map.of("id", List.of(String.join("|", ids)))));
         }
-    }
-
-    private static Instant lastUse(JsonNode entry) {
-        JsonNode time = entry.path("LastUsedAt");
-        return time.isString() ? OffsetDateTime.parse(time.asString()).toInstant() : Instant.EPOCH;
     }
 
     /**

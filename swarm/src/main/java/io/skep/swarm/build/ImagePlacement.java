@@ -7,6 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.NodeAttributes;
@@ -22,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides from the topology alone which nodes may run each built image. A node goes without an image only if the
@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImagePlacement {
     private final SortedMap<Address, Resource> resources;
     private final List<Address> nodes;
-    private final Map<Address, ObjectNode> documents = new HashMap<>();
+    private final Map<Address, NodeView> documents = new HashMap<>();
     private final Map<Address, Placement> placements = new HashMap<>();
 
     private ImagePlacement(SortedMap<Address, Resource> resources) {
@@ -135,7 +135,7 @@ public final class ImagePlacement {
                         || nodes.stream().map(this::document).anyMatch(constraint::mustMatch));
     }
 
-    private ObjectNode document(Address node) {
+    private NodeView document(Address node) {
         return documents.computeIfAbsent(
                 node, _ -> NodeAttributes.declared(spec(node.host()), spec(node.engine()), spec(node)));
     }

@@ -10,6 +10,7 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -93,12 +94,11 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
 
     /** The containerd store only untags an image that the container of an ended task refers to, so its ID is removed too. */
     private void remove(ImageName name) throws RemoteException, InterruptedException {
-        Optional<ImageName> id = engine.find(name.inspectPath())
-                .map(image -> new ImageName(image.path("Id").asString("")));
+        Optional<ImageName> id = ImageView.find(engine, name).map(ImageView::id);
         engine.delete(name.removalPath());
         if (id.isEmpty()
-                || engine.find(id.get().inspectPath())
-                        .filter(image -> image.path("RepoTags").isEmpty())
+                || ImageView.find(engine, id.get())
+                        .filter(image -> image.tags().isEmpty())
                         .isEmpty()) {
             return;
         }

@@ -12,10 +12,9 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.Managers;
@@ -38,7 +37,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Stops and starts the services of some volumes, by moving the node labels that they are {@linkplain LocalVolumeSpec constrained to}. */
@@ -59,7 +57,7 @@ final class VolumeGate {
         this.services = Managers.execute(context, SwarmService::list).stream()
                 .filter(service -> mounted(service)
                         .anyMatch(name -> ServiceType.isManaged(context, service)
-                                || constraints(service.spec()).contains(LocalVolumeSpec.constraint(name))))
+                                || service.template().constraints().contains(LocalVolumeSpec.constraint(name))))
                 .toList();
     }
 
@@ -85,16 +83,10 @@ final class VolumeGate {
     }
 
     private Stream<String> mounted(SwarmService service) {
-        return service.spec()
-                .at("/TaskTemplate/ContainerSpec/Mounts")
-                .valueStream()
-                .filter(mount -> mount.path("Type").asString("").equals("volume"))
-                .map(mount -> mount.path("Source").asString(""))
+        return service.template().mounts().stream()
+                .filter(mount -> mount.type().equals("volume"))
+                .map(TaskTemplate.Mount::source)
                 .filter(names::contains);
-    }
-
-    private static List<String> constraints(JsonNode spec) {
-        return ObservedValues.texts(spec.at("/TaskTemplate/Placement/Constraints"));
     }
 
     List<SwarmService> services() {
@@ -116,8 +108,7 @@ final class VolumeGate {
     /** Returns whether the services would be parted from no other data on another node. */
     boolean hasOnlyDeclaredData() {
         return services.stream()
-                .allMatch(service ->
-                        names.containsAll(LocalVolumes.of(service.spec()).names()));
+                .allMatch(service -> names.containsAll(LocalVolumes.of(service).names()));
     }
 
     /** Fails if a container that closing the gate would not stop has the volume open. */
@@ -145,17 +136,11 @@ final class VolumeGate {
         label(Optional.empty(), names);
         Duration grace = Duration.ofSeconds(10);
         for (SwarmService service : services) {
-            Duration own = Duration.ofNanos(service.spec()
-                    .at("/TaskTemplate/ContainerSpec/StopGracePeriod")
-                    .asLong(0));
-            grace = Collections.max(List.of(grace, own));
+
+            grace = Collections.max(List.of(grace, service.template().stopGracePeriod()));
             if (!service.mode().isJob()) {
                 Managers.execute(
-                        context,
-                        manager -> manager.updateSpec(
-                                ApiPath.to("/services", service.id()),
-                                ApiPath.to("/services", service.id(), "update"),
-                                spec -> requeue(service, spec)));
+                        context, manager -> manager.updateService(service.id(), spec -> requeue(service, spec)));
             }
         }
         for (VolumeCopy copy : copies) {
@@ -168,7 +153,7 @@ final class VolumeGate {
         mounted(service)
                 .map(LocalVolumeSpec::constraint)
                 .distinct()
-                .filter(constraint -> !constraints(spec).contains(constraint))
+                .filter(constraint -> !TaskTemplate.of(spec).constraints().contains(constraint))
                 .toList()
                 .forEach(constraint ->
                         spec.withArray("/TaskTemplate/Placement/Constraints").add(constraint));
@@ -217,8 +202,7 @@ final class VolumeGate {
         for (SwarmService service : awaited) {
             if (service.mode().isJob()) {
                 continue;
-            } else if (!Placement.of(service.spec())
-                    .isEligible(Managers.execute(context, manager -> manager.node(id)))) {
+            } else if (!Placement.of(service).isEligible(Managers.execute(context, manager -> manager.node(id)))) {
                 context.progress("note: service " + service.name() + " cannot run on " + host.label()
                         + " as it is, and stays down for now");
                 continue;

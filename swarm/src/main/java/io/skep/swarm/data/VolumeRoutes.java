@@ -10,6 +10,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.impact.PlannedNode;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
@@ -31,7 +32,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides through which hosts a plan takes each declared volume. Has no side effects.
@@ -205,11 +205,11 @@ final class VolumeRoutes {
                 && ObservedNode.of(node.values()).isWorking();
     }
 
-    private boolean canRun(Group group, ObjectNode node) {
+    private boolean canRun(Group group, NodeView node) {
         List<String> gates = group.volumes().values().stream()
                 .map(volume -> LocalVolumeSpec.constraint(volume.name()))
                 .toList();
-        return PlannedNode.mayBe("active", node)
+        return node.mayBe("active")
                 && group.services().stream()
                         .map(service -> running(context, service))
                         .allMatch(service -> LocalVolumes.of(service).isEmpty()

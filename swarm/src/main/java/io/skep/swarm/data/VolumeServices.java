@@ -11,7 +11,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.impact.PlannedNode;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.service.placement.SwarmSurvey;
@@ -183,7 +182,7 @@ final class VolumeServices {
                 .toList();
         return PlannedNode.all(context).stream()
                 .filter(node -> node.before()
-                        .filter(state -> nodeIds.contains(new NodeView(state).id()))
+                        .filter(state -> nodeIds.contains(state.id()))
                         .isPresent())
                 .map(node -> node.address().host())
                 .filter(host -> !host.equals(spec.hostAddress()))

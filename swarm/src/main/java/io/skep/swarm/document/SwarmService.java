@@ -58,6 +58,10 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return json.path("Spec");
     }
 
+    public TaskTemplate template() {
+        return TaskTemplate.of(spec());
+    }
+
     public ServiceMode mode() {
         return ServiceMode.of(spec());
     }
@@ -83,25 +87,22 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     }
 
     public String image() {
-        return spec().at("/TaskTemplate/ContainerSpec/Image").asString("");
+        return template().image();
     }
 
     /** Returns the image that a rollback would return to. */
     public String previousImage() {
-        return json.at("/PreviousSpec/TaskTemplate/ContainerSpec/Image").asString("");
+        return TaskTemplate.of(json.path("PreviousSpec")).image();
     }
 
-    /** Returns whether the tasks print to a TTY, so that their logs have no frames. */
-    public boolean hasTty() {
-        return spec().at("/TaskTemplate/ContainerSpec/TTY").asBoolean(false);
+    /** Returns the ports that the spec asks for. */
+    public List<PortConfig> ports() {
+        return PortConfig.listOf(spec().at("/EndpointSpec/Ports"));
     }
 
-    /** Returns the IDs of the networks that the tasks attach to. */
-    public List<String> networkIds() {
-        return spec().at("/TaskTemplate/Networks")
-                .valueStream()
-                .map(attachment -> attachment.path("Target").asString(""))
-                .toList();
+    /** Returns the ports with the numbers that Swarm has picked. The list is empty until they are allocated. */
+    public List<PortConfig> allocatedPorts() {
+        return PortConfig.listOf(json.at("/Endpoint/Ports"));
     }
 
     /** Returns the service's virtual IPs on a network, each with its prefix length. */

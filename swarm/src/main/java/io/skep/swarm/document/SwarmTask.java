@@ -155,18 +155,13 @@ public record SwarmTask(JsonNode json) {
     }
 
     /** Returns the task template that the task was created from. */
-    public JsonNode spec() {
-        return json.path("Spec");
+    public TaskTemplate template() {
+        return new TaskTemplate(json.path("Spec"));
     }
 
-    public String image() {
-        return spec().at("/ContainerSpec/Image").asString("");
-    }
-
-    /** Returns {@code any}, {@code on-failure} or {@code none}. */
-    public String restartCondition() {
-        String condition = spec().at("/RestartPolicy/Condition").asString("");
-        return condition.isEmpty() ? "any" : condition;
+    /** Returns the ports that the task has published on its node. */
+    public List<PortConfig> ports() {
+        return PortConfig.listOf(json.at("/Status/PortStatus/Ports"));
     }
 
     public String containerId() {

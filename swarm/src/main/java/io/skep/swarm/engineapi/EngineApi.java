@@ -35,9 +35,16 @@ public final class EngineApi extends EngineReader {
         return call("POST", path, EngineJson.write(body), DEFAULT_TIMEOUT);
     }
 
-    /** Posts a document with the registry credentials that the swarm passes to its nodes, and returns the response. */
-    public JsonNode post(ApiPath path, JsonNode body, RegistryAuth auth) throws RemoteException, InterruptedException {
-        return call("POST", path, EngineJson.write(body), auth, DEFAULT_TIMEOUT);
+    /** Creates a container or an exec instance, and returns its ID. */
+    public String create(ApiPath path, JsonNode body) throws RemoteException, InterruptedException {
+        return post(path, body).path("Id").asString("");
+    }
+
+    /** Creates a service with the registry credentials that the swarm passes to its nodes, and returns its ID. */
+    public String createService(JsonNode spec, RegistryAuth auth) throws RemoteException, InterruptedException {
+        return call("POST", ApiPath.to("/services/create"), EngineJson.write(spec), auth, DEFAULT_TIMEOUT)
+                .path("ID")
+                .asString("");
     }
 
     /** Sends a POST request without a body. */
@@ -48,6 +55,12 @@ public final class EngineApi extends EngineReader {
     /** Patches a node's spec, as {@link #updateSpec} does. */
     public boolean updateNode(String id, UnaryOperator<ObjectNode> patch) throws RemoteException, InterruptedException {
         return updateSpec(ApiPath.to("/nodes", id), ApiPath.to("/nodes", id, "update"), patch);
+    }
+
+    /** Patches a service's spec, as {@link #updateSpec} does. */
+    public boolean updateService(String id, UnaryOperator<ObjectNode> patch)
+            throws RemoteException, InterruptedException {
+        return updateSpec(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), patch);
     }
 
     public boolean setNodeRole(String id, String role) throws RemoteException, InterruptedException {
@@ -122,20 +135,13 @@ public final class EngineApi extends EngineReader {
      */
     public boolean updateSpec(ApiPath readPath, ApiPath writePath, UnaryOperator<ObjectNode> patch)
             throws RemoteException, InterruptedException {
-        return updateSpec(readPath, writePath, (_, spec) -> patch.apply(spec), _ -> false);
+        return updateSpec(readPath, writePath, (_, spec) -> patch.apply(spec), _ -> false, RegistryAuth.NONE);
     }
 
     /**
-     * Updates a spec with a patch that also receives the whole object. An object that matches {@code forceSend} is sent
-     * even if it is unchanged.
+     * Updates a spec with a patch that also receives the whole object, and sends the registry credentials that the swarm
+     * passes to its nodes. An object that matches {@code forceSend} is sent even if it is unchanged.
      */
-    public boolean updateSpec(
-            ApiPath readPath, ApiPath writePath, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> forceSend)
-            throws RemoteException, InterruptedException {
-        return updateSpec(readPath, writePath, patch, forceSend, RegistryAuth.NONE);
-    }
-
-    /** Updates a spec and also sends the registry credentials that the swarm passes to its nodes. */
     public boolean updateSpec(
             ApiPath readPath,
             ApiPath writePath,
@@ -153,7 +159,7 @@ public final class EngineApi extends EngineReader {
             }
             String version = current.path("Version").path("Index").asString("0");
             try {
-                post(writePath.with("version", version), desired, auth);
+                call("POST", writePath.with("version", version), EngineJson.write(desired), auth, DEFAULT_TIMEOUT);
                 return true;
             } catch (EngineError error) {
                 if (!error.isOutOfSequence() || attempt == MAX_ATTEMPTS) {

@@ -105,6 +105,39 @@ public class EngineReader {
         return find(ApiPath.to("/nodes", id)).map(NodeView::new);
     }
 
+    /** A container as the engine lists it. Each of its names starts with a slash. */
+    public record ListedContainer(String id, List<String> names, String image, JsonNode labels) {}
+
+    /** Lists the running containers, or with {@code all} the stopped ones too. */
+    public List<ListedContainer> containers(boolean all) throws RemoteException, InterruptedException {
+        ApiPath path = ApiPath.to("/containers/json");
+        return list(all ? path.with("all", "true") : path).stream()
+                .map(container -> new ListedContainer(
+                        container.path("Id").asString(""),
+                        container
+                                .path("Names")
+                                .valueStream()
+                                .map(JsonNode::asString)
+                                .toList(),
+                        container.path("Image").asString(""),
+                        container.path("Labels")))
+                .toList();
+    }
+
+    public boolean isRunning(String containerId) throws RemoteException, InterruptedException {
+        return find(ApiPath.to("/containers", containerId, "json"))
+                .filter(container -> container.at("/State/Running").asBoolean(false))
+                .isPresent();
+    }
+
+    /** Returns the exit code of a command in a container, or empty while it runs. */
+    public Optional<Integer> exitCode(String execId) throws RemoteException, InterruptedException {
+        ObjectNode exec = getObject(ApiPath.to("/exec", execId, "json"));
+        return exec.path("Running").asBoolean(false)
+                ? Optional.empty()
+                : Optional.of(exec.path("ExitCode").asInt(0));
+    }
+
     /** Returns the document at a path. */
     public JsonNode get(ApiPath path) throws RemoteException, InterruptedException {
         return call("GET", path, "", DEFAULT_TIMEOUT);

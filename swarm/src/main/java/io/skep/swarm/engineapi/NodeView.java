@@ -1,6 +1,8 @@
 package io.skep.swarm.engineapi;
 
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +35,11 @@ public record NodeView(ObjectNode json) {
     /** Returns {@code active}, {@code pause} or {@code drain}. */
     public String availability() {
         return text("/Spec/Availability");
+    }
+
+    /** Returns whether the node has this availability, or is a planned one whose availability is not known yet. */
+    public boolean mayBe(String availability) {
+        return json.at("/Spec/Availability").asString(availability).equals(availability);
     }
 
     public JsonNode labels() {
@@ -109,9 +116,35 @@ public record NodeView(ObjectNode json) {
         return json.at("/Description/Platform");
     }
 
-    /** Returns the object with the node's {@code NanoCPUs} and {@code MemoryBytes}. */
-    public JsonNode resources() {
-        return json.at("/Description/Resources");
+    /** Returns the node's CPU, in billionths of a CPU, if it reports its resources. */
+    public OptionalLong nanoCpus() {
+        return resources().path("NanoCPUs").longValueOpt();
+    }
+
+    public OptionalLong memoryBytes() {
+        return resources().path("MemoryBytes").longValueOpt();
+    }
+
+    /**
+     * Returns the value that a placement constraint's key stands for, or empty for a key that the swarm does not know. In
+     * the document of a planned node, a JSON null stands for a value that is known only after the apply.
+     */
+    public Optional<JsonNode> valueOf(String key) {
+        String lowercase = key.toLowerCase(Locale.ROOT);
+        if (lowercase.startsWith("node.labels.") || lowercase.startsWith("engine.labels.")) {
+            JsonNode labels = lowercase.startsWith("node") ? labels() : json.at("/Description/Engine/Labels");
+            return Optional.of(labels.isNull() ? labels : labels.path(key.split("\\.", 3)[2]));
+        }
+        return switch (lowercase) {
+            case "node.id" -> Optional.of(json.path("ID"));
+            case "node.hostname" -> Optional.of(json.at("/Description/Hostname"));
+            case "node.ip" -> Optional.of(json.at("/Status/Addr"));
+            case "node.role" -> Optional.of(json.at("/Spec/Role"));
+            // Every real node reports its platform, so a missing one is not known yet.
+            case "node.platform.os" -> platform().optional("OS").or(() -> Optional.of(json.nullNode()));
+            case "node.platform.arch" -> platform().optional("Architecture").or(() -> Optional.of(json.nullNode()));
+            default -> Optional.empty();
+        };
     }
 
     /** Returns the root certificate that the node trusts, if it reports one. */
@@ -122,6 +155,10 @@ public record NodeView(ObjectNode json) {
     /** Returns the public key of the CA that issued the node's certificate. */
     public String issuerKey() {
         return text("/Description/TLSInfo/CertIssuerPublicKey");
+    }
+
+    private JsonNode resources() {
+        return json.path("Description").path("Resources");
     }
 
     private String text(String pointer) {

@@ -1,5 +1,6 @@
 package io.skep.swarm.engineapi;
 
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -22,6 +23,19 @@ public record SwarmView(JsonNode json) {
 
     public boolean isAutolocked() {
         return json.at("/Spec/EncryptionConfig/AutoLockManagers").asBoolean(false);
+    }
+
+    /** Returns the pools from which the swarm allocates subnets. */
+    public List<String> addressPools() {
+        List<String> pools = json.path("DefaultAddrPool")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+        return pools.isEmpty() ? List.of("10.0.0.0/8") : pools;
+    }
+
+    public int subnetSize() {
+        return json.path("SubnetSize").asInt(24);
     }
 
     /** Returns the root certificate, in PEM. */

@@ -1,5 +1,6 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.service.placement.TaskClaim;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,9 +36,7 @@ final class FakeLoad {
                                 FakeTasks.nodeOf(task),
                                 FakeTasks.serviceOf(task),
                                 FakeTasks.isWanted(task),
-                                TaskClaim.of(
-                                        task.path("Spec"),
-                                        task.path(FakeTasks.ENDPOINT).path("Ports")))
+                                TaskClaim.of(new SwarmTask(task).template(), FakeTasks.portsOf(task)))
                         : null);
     }
 

@@ -1,6 +1,8 @@
 package io.skep.swarm.fake;
 
 import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,7 +61,7 @@ final class FakeOrchestrator {
             store.tasksOf(serviceId).forEach(tasks::remove);
             return;
         }
-        Placement placement = Placement.of(service.path("Spec"));
+        Placement placement = Placement.of(new SwarmService(service));
         for (ObjectNode task : store.tasksOf(serviceId)) {
             tasks.settle(task);
             if (violatesConstraints(service, placement, task, updatedNodes)) {
@@ -92,7 +94,8 @@ final class FakeOrchestrator {
         return FakeTasks.occupiesNode(task)
                 && FakeTasks.isWanted(task)
                 && nodeOf(task)
-                        .filter(node -> hasAvailability(node, "active") && !placement.satisfiesConstraints(node))
+                        .filter(node ->
+                                hasAvailability(node, "active") && !placement.satisfiesConstraints(new NodeView(node)))
                         .isPresent()
                 && (updatedNodes.contains(FakeTasks.nodeOf(task))
                         || task.at("/Spec/Placement").equals(service.at("/Spec/TaskTemplate/Placement")));
@@ -155,13 +158,13 @@ final class FakeOrchestrator {
      * the tasks of the nodes that had one. A paused node is left as it is, unless new constraints rule it out.
      */
     private List<List<ObjectNode>> coverNodes(JsonNode service) {
-        Placement placement = Placement.of(service.path("Spec"));
+        Placement placement = Placement.of(new SwarmService(service));
         SortedMap<Slot, List<ObjectNode>> history = slotsOf(service);
         List<List<ObjectNode>> kept = new ArrayList<>();
         for (ObjectNode node : store.list("nodes")) {
             List<ObjectNode> all = history.getOrDefault(new Slot(0, FakeStore.idOf(node)), List.of());
             history.remove(new Slot(0, FakeStore.idOf(node)));
-            if (!placement.satisfiesConstraints(node)) {
+            if (!placement.satisfiesConstraints(new NodeView(node))) {
                 all.stream()
                         .filter(task -> FakeTasks.awaitsNode(task) || !tasks.isUpToDate(service, task))
                         .forEach(tasks::stop);
@@ -208,10 +211,10 @@ final class FakeOrchestrator {
         return store.findById("nodes", FakeTasks.nodeOf(task));
     }
 
-    static boolean takesGlobalTask(JsonNode service, JsonNode node) {
+    static boolean takesGlobalTask(JsonNode service, ObjectNode node) {
         return keepsTasks(node)
                 && hasAvailability(node, "active")
-                && Placement.of(service.path("Spec")).satisfiesConstraints(node);
+                && Placement.of(new SwarmService(service)).satisfiesConstraints(new NodeView(node));
     }
 
     static boolean keepsTasks(JsonNode node) {

@@ -1,7 +1,12 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.document.PortConfig;
 import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.Placement.Obstacle;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -231,7 +237,8 @@ final class FakeTasks {
         if (!template.equals(task.path("Spec"))
                 && withoutPlacement(template).equals(withoutPlacement(task.path("Spec")))
                 && store.findById("nodes", nodeOf(task))
-                        .filter(Placement.of(spec)::satisfiesConstraints)
+                        .map(NodeView::new)
+                        .filter(Placement.of(new SwarmService(service))::satisfiesConstraints)
                         .isPresent()) {
             return true;
         }
@@ -258,12 +265,9 @@ final class FakeTasks {
                 .isPresent();
     }
 
-    /** Returns the parts of the service's spec that a task was created with. */
-    static JsonNode serviceSpecOf(JsonNode task) {
-        ObjectNode spec = EngineJson.object();
-        spec.set("TaskTemplate", task.path("Spec"));
-        spec.set(ENDPOINT, task.path(ENDPOINT));
-        return spec;
+    /** Returns the ports that the service had when the task was created. */
+    static List<PortConfig> portsOf(JsonNode task) {
+        return PortConfig.listOf(task.path(ENDPOINT).path("Ports"));
     }
 
     static boolean isGlobal(JsonNode service) {
@@ -356,34 +360,35 @@ final class FakeTasks {
         private final boolean preassigned;
         private final Placement placement;
         private final List<String> preferences;
-        private final List<ObjectNode> nodes;
+        private final List<NodeView> nodes;
 
         /** Creates a scheduler for the nodes as they are now. The task of a global service is offered only its own node. */
         Scheduler(FakeStore store, JsonNode task) {
-            JsonNode spec = serviceSpecOf(task);
+            TaskTemplate template = new SwarmTask(task).template();
             this.load = store.load();
             this.serviceId = serviceOf(task);
             this.slot = slotOf(task);
             this.preassigned = !nodeOf(task).isEmpty();
-            this.placement = Placement.of(spec);
-            this.preferences = TaskSpread.preferences(spec);
-            this.nodes =
-                    preassigned ? store.findById("nodes", nodeOf(task)).stream().toList() : store.list("nodes");
+            this.placement = Placement.of(template, portsOf(task));
+            this.preferences = template.preferences();
+            Stream<ObjectNode> offered =
+                    preassigned ? store.findById("nodes", nodeOf(task)).stream() : store.list("nodes").stream();
+            this.nodes = offered.map(NodeView::new).toList();
         }
 
         /** Returns the ID of the best node. Equally good nodes take turns by slot, so that runs repeat. */
         Optional<String> choose(String preferredNodeId) {
-            List<ObjectNode> candidates = new ArrayList<>(nodes);
+            List<NodeView> candidates = new ArrayList<>(nodes);
             Collections.rotate(candidates, 1 - Math.max(1, slot));
             candidates.removeIf(node -> obstacleOn(node).isPresent());
-            if (candidates.stream().anyMatch(node -> FakeStore.idOf(node).equals(preferredNodeId))) {
+            if (candidates.stream().anyMatch(node -> node.id().equals(preferredNodeId))) {
                 return Optional.of(preferredNodeId);
             }
-            Comparator<ObjectNode> byLoad = Comparator.comparingLong(this::tasksOn)
-                    .thenComparingLong(node -> load.tasksOn(FakeStore.idOf(node)));
-            List<ObjectNode> scope = nodes;
+            Comparator<NodeView> byLoad =
+                    Comparator.comparingLong(this::tasksOn).thenComparingLong(node -> load.tasksOn(node.id()));
+            List<NodeView> scope = nodes;
             for (String preference : preferences) {
-                Map<String, List<ObjectNode>> groups =
+                Map<String, List<NodeView>> groups =
                         scope.stream().collect(Collectors.groupingBy(node -> TaskSpread.groupOf(node, preference)));
                 Map<String, Long> counts = new HashMap<>();
                 groups.forEach((group, members) -> counts.put(
@@ -396,7 +401,7 @@ final class FakeTasks {
                         node -> !TaskSpread.groupOf(node, preference).equals(emptiest));
                 scope = groups.getOrDefault(emptiest, List.of());
             }
-            return candidates.stream().min(byLoad).map(FakeStore::idOf);
+            return candidates.stream().min(byLoad).map(NodeView::id);
         }
 
         /** Returns the error of a task that none of the nodes can take. */
@@ -412,12 +417,12 @@ final class FakeTasks {
             return preassigned ? reasons : "no suitable node (" + reasons + ")";
         }
 
-        private Optional<Obstacle> obstacleOn(ObjectNode node) {
-            return placement.obstacleOn(node, load.heldOn(FakeStore.idOf(node)), tasksOn(node));
+        private Optional<Obstacle> obstacleOn(NodeView node) {
+            return placement.obstacleOn(node, load.heldOn(node.id()), tasksOn(node));
         }
 
-        private long tasksOn(ObjectNode node) {
-            return load.tasksOn(FakeStore.idOf(node), serviceId);
+        private long tasksOn(NodeView node) {
+            return load.tasksOn(node.id(), serviceId);
         }
     }
 }

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The tasks that run on one node right now, and so stop with its engine.
@@ -56,12 +55,12 @@ public record NodeWorkload(List<Share> services) {
     public static NodeWorkload of(SwarmSurvey survey, String nodeId) {
         List<Share> shares = new ArrayList<>();
         for (SwarmService service : survey.services()) {
-            JsonNode spec = service.spec();
+
             List<String> taskNodes = survey.nodesOfTasks(service).orElseThrow();
             long tasks = Collections.frequency(taskNodes, nodeId);
             if (tasks > 0) {
                 boolean mayMove = !service.mode().isGlobal()
-                        && Placement.of(spec)
+                        && Placement.of(service)
                                         .maxTasks(survey.nodes().stream()
                                                 .filter(node -> !node.id().equals(nodeId))
                                                 .toList())
@@ -70,7 +69,7 @@ public record NodeWorkload(List<Share> services) {
                         service.name(),
                         tasks,
                         taskNodes.size(),
-                        mayMove ? LocalVolumes.of(spec) : new LocalVolumes(List.of())));
+                        mayMove ? LocalVolumes.of(service) : new LocalVolumes(List.of())));
             }
         }
         shares.sort(Comparator.comparing(Share::name));

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,20 +36,20 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PlannedNode(
         Address address,
-        Optional<ObjectNode> before,
-        Optional<ObjectNode> after,
+        Optional<NodeView> before,
+        Optional<NodeView> after,
         boolean interrupted,
         boolean hostDestroyed) {
     /** Returns the nodes of the topology, of the state and of the survey, whether or not the plan covers them. */
     public static List<PlannedNode> all(PlanContext context) {
-        Map<String, ObjectNode> surveyed = new TreeMap<>();
+        Map<String, NodeView> surveyed = new TreeMap<>();
         context.survey(SwarmSurvey.class)
-                .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(node.id(), node.json())));
+                .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(node.id(), node)));
         List<PlannedNode> nodes = new ArrayList<>();
         for (Address address : context.addresses(Kinds.NODE)) {
             Entries outputs =
                     context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
-            Optional<ObjectNode> before = NodeOutputs.of(outputs)
+            Optional<NodeView> before = NodeOutputs.of(outputs)
                     .nodeId()
                     .map(surveyed::remove)
                     .or(() -> valuesBefore(context, address)
@@ -62,39 +61,34 @@ public record PlannedNode(
         return nodes;
     }
 
-    private static PlannedNode of(PlanContext context, Address address, Optional<ObjectNode> before) {
+    private static PlannedNode of(PlanContext context, Address address, Optional<NodeView> before) {
+        Optional<ObjectNode> copy = before.map(node -> node.json().deepCopy());
         Change change = context.change(address);
         boolean hostDestroyed = destroys(context.change(address.host()));
-        Optional<ObjectNode> after = switch (change) {
+        Optional<ObjectNode> planned = switch (change) {
             case Change.Delete _ -> Optional.empty();
-            case Change.Forget _ -> before.filter(_ -> !hostDestroyed);
-            case Change.NoOp _ -> before.map(node -> withEngineLabels(context, address, node.deepCopy()));
-            case Change.Update update ->
-                before.map(node -> withSettings(context, node.deepCopy(), update.differences(), address));
+            case Change.Forget _ -> copy.filter(_ -> !hostDestroyed);
+            case Change.NoOp _ -> copy.map(node -> withEngineLabels(context, address, node));
+            case Change.Update update -> copy.map(node -> withSettings(context, node, update.differences(), address));
             case Change.Create _ ->
-                Optional.of(withSettings(
-                        context,
-                        before.map(ObjectNode::deepCopy).orElseGet(() -> joining(context, address)),
-                        List.of(),
-                        address));
+                Optional.of(withSettings(context, copy.orElseGet(() -> joining(context, address)), List.of(), address));
             case Change.Replace _ -> {
                 ObjectNode node = joining(context, address);
-                before.filter(_ -> !hostDestroyed).ifPresent(former -> {
-                    node.set("Description", former.path("Description").deepCopy());
-                    node.set("Status", former.path("Status"));
-                });
+                copy.filter(_ -> !hostDestroyed)
+                        .ifPresent(former -> node.setAll(former.retain("Description", "Status")));
                 yield Optional.of(withSettings(context, node, List.of(), address));
             }
         };
-        after.ifPresent(node -> putGates(node, address, LocalVolumeSpec.desired(context).values().stream()));
+        planned.ifPresent(node -> putGates(node, address, LocalVolumeSpec.desired(context).values().stream()));
+        Optional<NodeView> after = planned.map(NodeView::new);
         Change engine = context.change(address.engine());
         boolean interrupted = destroys(change)
                 || hostDestroyed
                 || destroys(engine)
                 || EngineOutage.isPlanned(context, address)
                 || OnlyManagerAddress.mayInterrupt(context, address)
-                || (after.filter(PlannedNode::mayBeDrained).isPresent()
-                        && before.filter(PlannedNode::mayBeDrained).isEmpty());
+                || (after.filter(node -> node.mayBe("drain")).isPresent()
+                        && before.filter(node -> node.mayBe("drain")).isEmpty());
         return new PlannedNode(address, before, after, interrupted && before.isPresent(), hostDestroyed);
     }
 
@@ -128,7 +122,7 @@ public record PlannedNode(
         return node;
     }
 
-    private static ObjectNode fromAttributes(PlanContext context, Address address, Entries values, Entries outputs) {
+    private static NodeView fromAttributes(PlanContext context, Address address, Entries values, Entries outputs) {
         ObjectNode node = joining(context, address);
         NodeOutputs.of(outputs).nodeId().ifPresent(id -> node.put("ID", id));
         NodeOutputs.of(outputs)
@@ -143,12 +137,12 @@ public record PlannedNode(
                 address,
                 context.addresses(Kinds.VOLUME).stream()
                         .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream()));
-        return node;
+        return new NodeView(node);
     }
 
     private static void putGates(ObjectNode node, Address address, Stream<LocalVolumeSpec> volumes) {
         volumes.forEach(volume -> {
-            if (!node.at("/Spec/Labels").isNull()) {
+            if (!new NodeView(node).labels().isNull()) {
                 ObjectNode labels = node.withObject("/Spec/Labels");
                 labels.remove(LocalVolumeSpec.gate(volume.name()));
                 if (volume.hostAddress().equals(address.host())) {
@@ -184,22 +178,13 @@ public record PlannedNode(
         return node;
     }
 
-    private static boolean mayBeDrained(JsonNode node) {
-        return mayBe("drain", node);
-    }
-
-    /** Returns whether a node's availability is the given one, or is not known yet. */
-    public static boolean mayBe(String availability, JsonNode node) {
-        return node.path("Spec").path("Availability").asString(availability).equals(availability);
-    }
-
     /** Returns the node's ID before the plan, or an empty string if it is not known. */
     String id() {
-        return before.map(node -> new NodeView(node).id()).orElse("");
+        return before.map(NodeView::id).orElse("");
     }
 
     /** Returns the node before and after the plan, as far as it exists. */
-    Stream<ObjectNode> states() {
+    Stream<NodeView> states() {
         return Stream.concat(before.stream(), after.stream());
     }
 
@@ -217,7 +202,7 @@ public record PlannedNode(
      */
     boolean mayReceive(Placement placement) {
         Placement unconstrained = placement.retaining(_ -> false);
-        return states().anyMatch(node -> mayBe("active", node))
+        return states().anyMatch(node -> node.mayBe("active"))
                 && states().anyMatch(node -> unconstrained.capacityOf(node) > 0)
                 && placement.constraints().stream().allMatch(constraint -> states().anyMatch(constraint::mayMatch));
     }

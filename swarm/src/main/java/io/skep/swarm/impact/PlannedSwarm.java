@@ -101,7 +101,7 @@ public final class PlannedSwarm {
     public List<Long> capacities(Placement placement) {
         return nodes.stream()
                 .flatMap(node -> node.after().stream())
-                .filter(node -> PlannedNode.mayBe("active", node))
+                .filter(node -> node.mayBe("active"))
                 .map(placement::capacityOf)
                 .filter(capacity -> capacity > 0)
                 .toList();

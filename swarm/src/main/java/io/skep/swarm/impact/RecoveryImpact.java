@@ -12,7 +12,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.NodeSpec;
@@ -40,11 +39,11 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
             throws RemoteException, InterruptedException {
         SortedSet<String> names = new TreeSet<>();
         for (Address host : swarm.responding()) {
-            HostEngines.reader(context, host).list(ApiPath.to("/containers/json")).stream()
+            HostEngines.reader(context, host).containers(false).stream()
                     .map(container ->
-                            container.path("Labels").path(SERVICE_NAME_LABEL).asString(""))
+                            container.labels().path(SERVICE_NAME_LABEL).asString(""))
                     .filter(name -> !name.isEmpty())
-                    .forEach(name -> names.add(name));
+                    .forEach(names::add);
         }
         List<Diagnostic> warnings = new ArrayList<>();
         for (ServiceImpact service : SwarmImpact.of(new ManagersRejoin(state)).services()) {

@@ -68,8 +68,7 @@ final class ServiceForecast {
                 .filter(node -> hasTask(node)
                         || (runs
                                 && node.before()
-                                        .filter(state ->
-                                                PlannedNode.mayBe("active", state) || PlannedNode.mayBe("pause", state))
+                                        .filter(state -> state.mayBe("active") || state.mayBe("pause"))
                                         .isPresent()))
                 .toList();
     }
@@ -286,14 +285,13 @@ final class ServiceForecast {
                 && (update.deploys()
                         || receivers.stream()
                                 .anyMatch(node -> node.before()
-                                        .filter(state ->
-                                                PlannedNode.mayBe("active", state) && former.capacityOf(state) > 0)
+                                        .filter(state -> state.mayBe("active") && former.capacityOf(state) > 0)
                                         .isEmpty()));
     }
 
     private boolean mayEndForGood(PlannedNode node) {
         return node.after()
-                        .filter(state -> !PlannedNode.mayBe("drain", state) && next.satisfiesConstraints(state))
+                        .filter(state -> !state.mayBe("drain") && next.satisfiesConstraints(state))
                         .isEmpty()
                 || node.mayStopSatisfying(next);
     }
@@ -343,7 +341,7 @@ final class ServiceForecast {
             capacity += hosts.stream()
                     .filter(node -> !node.interrupted())
                     .flatMap(node -> node.after().stream())
-                    .filter(state -> PlannedNode.mayBe("pause", state))
+                    .filter(state -> state.mayBe("pause"))
                     .mapToLong(next::capacityOf)
                     .sum();
         }

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A legacy Swarm container as the engine reports it, regardless of who created it.
@@ -35,7 +35,6 @@ record LegacyContainer(
         boolean certificatesMounted,
         List<Integer> publishedPorts,
         int exitCode) {
-    private static final ApiPath LIST_ALL = ApiPath.to("/containers/json").with("all", "true");
 
     /** Matches {@code swarm}, {@code swarm:1.2.9} and {@code registry.shop:5000/docker/swarm@sha256:...}. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?swarm(?::[^/:@]+)?(?:@.*)?");
@@ -82,25 +81,19 @@ record LegacyContainer(
     /** Returns all legacy Swarm containers on the engine, whoever started them, managers first and then by name. */
     static List<LegacyContainer> list(EngineReader engine) throws RemoteException, InterruptedException {
         List<LegacyContainer> found = new ArrayList<>();
-        for (ObjectNode container : engine.list(LIST_ALL)) {
+        for (EngineReader.ListedContainer container : engine.containers(true)) {
             if (isCandidate(container)) {
-                inspect(engine, container.path("Id").asString("")).ifPresent(found::add);
+                inspect(engine, container.id()).ifPresent(found::add);
             }
         }
         found.sort(Comparator.comparing(LegacyContainer::role).thenComparing(LegacyContainer::name));
         return found;
     }
 
-    private static boolean isCandidate(JsonNode container) {
-        boolean hasKnownName = container
-                .path("Names")
-                .valueStream()
-                .map(name -> name.asString("").replaceFirst("^/", ""))
-                .anyMatch(name -> name.equals(LegacyRole.MANAGER.containerName())
-                        || name.equals(LegacyRole.AGENT.containerName()));
-        return hasKnownName
-                || IMAGE.matcher(container.path("Image").asString("")).matches()
-                || !OwnerLabels.hasNoOwner(container.path("Labels"));
+    private static boolean isCandidate(EngineReader.ListedContainer container) {
+        return Stream.of(LegacyRole.values()).anyMatch(role -> container.names().contains("/" + role.containerName()))
+                || IMAGE.matcher(container.image()).matches()
+                || !OwnerLabels.hasNoOwner(container.labels());
     }
 
     static Optional<LegacyContainer> inspect(EngineReader engine, String id)

@@ -10,6 +10,7 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.AdvertiseAddress;
 import io.skep.swarm.manager.ClusterStep;
@@ -86,11 +87,9 @@ public record RunLegacyContainer(
 
     private String create(ApplyContext context, EngineApi engine, LegacyContainerSpec containerSpec)
             throws RemoteException, InterruptedException {
-        return engine.post(
-                        ApiPath.to("/containers/create").with("name", role().containerName()),
-                        containerSpec.createRequest(context.ownership(), address))
-                .path("Id")
-                .asString("");
+        return engine.create(
+                ApiPath.to("/containers/create").with("name", role().containerName()),
+                containerSpec.createRequest(context.ownership(), address));
     }
 
     /**
@@ -115,7 +114,7 @@ public record RunLegacyContainer(
     /** Pulls the image, as docker-machine did, unless the engine has it, for example from a preloaded archive. */
     private static void ensureImage(ApplyContext context, EngineApi engine, String image)
             throws RemoteException, InterruptedException {
-        if (engine.find(ApiPath.to("/images", (image + "/json").split("/", -1))).isPresent()) {
+        if (ImageView.find(engine, new ImageName(image)).isPresent()) {
             return;
         }
         context.progress("Pulling " + image);

@@ -137,7 +137,7 @@ public final class ServiceLogs {
 
     private void streamFrom(EngineReader manager, SwarmService service, Map<String, Instant> alreadyDelivered)
             throws RemoteException, InterruptedException {
-        boolean tty = service.hasTty();
+        boolean tty = service.template().hasTty();
         Map<String, String> names = new HashMap<>();
         LogParser parser =
                 new LogParser(tty, line -> deliver(line, id -> nameOf(id, names, manager), alreadyDelivered));

@@ -24,7 +24,7 @@ public final class TaskOutput {
     /** Returns the task's last lines. Fails only if the stream breaks before any line was read. */
     public static List<String> tail(EngineReader manager, SwarmService service, String taskId)
             throws RemoteException, InterruptedException {
-        boolean tty = service.hasTty();
+        boolean tty = service.template().hasTty();
         List<String> lines = new ArrayList<>();
         LogParser parser = new LogParser(tty, line -> {
             if (line.taskId().equals(taskId)) {

@@ -96,7 +96,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     return new Observed.Foreign(
                             "network " + name + " exists on " + host.label() + ", but " + foreignReason.get());
                 }
-                Optional<Entries> hostSettings = network.map(SwarmNetwork::json).map(ConfigNetworks::observedValues);
+                Optional<Entries> hostSettings = network.map(SwarmNetwork::json).map(NetworkDocument::configValues);
                 settings = settings.or(() -> hostSettings);
                 if (hostSettings.isPresent() && hostSettings.equals(settings)) {
                     matchingHosts.add(host);
@@ -206,8 +206,8 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                                 + name + "`",
                         false);
             }
-            boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network.json())
-                            .equals(ConfigNetworks.observedValues(request)))
+            boolean upToDate = existing.filter(network ->
+                            NetworkDocument.configValues(network.json()).equals(NetworkDocument.configValues(request)))
                     .isPresent();
             if (!upToDate) {
                 if (existing.isPresent()) {

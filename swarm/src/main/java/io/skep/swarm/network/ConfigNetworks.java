@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -38,16 +37,6 @@ public final class ConfigNetworks {
         new DocumentWriter(spec, document).map("options", "Options");
         OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
         return document;
-    }
-
-    /** Converts a network from the Engine API to spec attributes. The result does not include {@code hosts}. */
-    static Entries observedValues(JsonNode network) {
-        return AddressPool.readIpam(network)
-                .text("name", network.path("Name"))
-                .map("options", network.path("Options"))
-                .bool("ipv6", network.path("EnableIPv6"))
-                .put("labels", OwnerLabels.userLabels(network.path("Labels")))
-                .entries();
     }
 
     /**

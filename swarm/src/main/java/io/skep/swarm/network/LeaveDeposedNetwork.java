@@ -4,13 +4,11 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,9 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Detaches managed services from the deposed networks of a resource, with a rolling update of each service. Earlier
@@ -30,7 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record LeaveDeposedNetwork(Address address) implements ObjectStep {
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
-    private static final String SERVICES = "/services";
 
     @Override
     public String title() {
@@ -70,39 +64,15 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
             String id = service.id();
             boolean managed = service.isLabeledBy(context.ownership());
             boolean updated = managed
-                    && manager.updateSpec(
-                            ApiPath.to(SERVICES, id),
-                            ApiPath.to(SERVICES, id, "update"),
-                            spec -> moveToCurrentNetwork(spec, deposedIds, currentId));
+                    && manager.updateService(id, spec -> {
+                        TaskTemplate.of(spec).moveToNetwork(deposedIds, currentId);
+                        return spec;
+                    });
             if (updated || (managed && service.updateState().equals("updating"))) {
                 updatingServices.add(id);
             }
         }
         return updatingServices;
-    }
-
-    private static ObjectNode moveToCurrentNetwork(ObjectNode spec, Set<String> deposedIds, String currentId) {
-        JsonNode attached = spec.path("TaskTemplate").path("Networks");
-        boolean onCurrent = false;
-        boolean onDeposed = false;
-        for (JsonNode network : attached) {
-            onCurrent |= network.path("Target").asString("").equals(currentId);
-            onDeposed |= deposedIds.contains(network.path("Target").asString(""));
-        }
-        if (!onDeposed) {
-            return spec;
-        }
-        ArrayNode networks = EngineJson.array();
-        for (JsonNode network : attached) {
-            if (!deposedIds.contains(network.path("Target").asString(""))) {
-                networks.add(network);
-            } else if (!onCurrent) {
-                networks.add(((ObjectNode) network.deepCopy()).put("Target", currentId));
-                onCurrent = true;
-            }
-        }
-        DocumentWriter.getOrCreateObject(spec, "TaskTemplate").set("Networks", networks);
-        return spec;
     }
 
     /** Returns the service while it is updating. */

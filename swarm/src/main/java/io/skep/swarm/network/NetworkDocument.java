@@ -77,20 +77,32 @@ final class NetworkDocument {
     static Entries observedValues(JsonNode network) {
         ObjectNode userOptions =
                 network.path("Options") instanceof ObjectNode options ? options.deepCopy() : EngineJson.object();
-        ObservedValues observed = AddressPool.readIpam(network)
+        ObservedValues observed = commonValues(network)
                 .text("driver", network.path("Driver"))
                 .text(CONFIG_FROM, network.path("ConfigFrom").path("Network"))
                 .bool("attachable", network.path("Attachable"))
                 .bool("internal", network.path("Internal"))
-                .bool("ipv6", network.path("EnableIPv6"))
                 .bool("ingress", network.path("Ingress"))
                 .put(ENCRYPTED, Values.bool(network.path("Options").has(ENCRYPTED)))
-                .map("options", userOptions.remove(EXCLUDED_OPTIONS))
-                .put("labels", OwnerLabels.userLabels(network.path("Labels")));
+                .map("options", userOptions.remove(EXCLUDED_OPTIONS));
         Optional.of(network.path("Options").path(NetworkValidator.MTU_OPTION).asString(""))
                 .filter(mtu -> mtu.matches("\\d{1,9}"))
                 .ifPresent(mtu -> observed.put("mtu", Values.number(Integer.parseInt(mtu))));
 
         return observed.entries();
+    }
+
+    /** Converts a config-only network to spec attributes. The result does not include {@code hosts}. */
+    static Entries configValues(JsonNode network) {
+        return commonValues(network)
+                .text("name", network.path("Name"))
+                .map("options", network.path("Options"))
+                .entries();
+    }
+
+    private static ObservedValues commonValues(JsonNode network) {
+        return AddressPool.readIpam(network)
+                .bool("ipv6", network.path("EnableIPv6"))
+                .put("labels", OwnerLabels.userLabels(network.path("Labels")));
     }
 }

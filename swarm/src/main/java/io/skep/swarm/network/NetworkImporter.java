@@ -7,11 +7,11 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.compose.StackNames;
 import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
-import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.UnsupportedFields;
-import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.SwarmView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +37,8 @@ public final class NetworkImporter {
      * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
      * is recreated. A stack's network is the exception: its Compose file names no subnet, and could not take the
      * network over without replacing it.
-     *
-     * @param cluster the swarm's document, which has its address pools
      */
-    public static AdoptedResource toResource(SwarmNetwork network, JsonNode cluster) {
+    public static AdoptedResource toResource(SwarmNetwork network, SwarmView cluster) {
         Address address = Address.of(Kinds.NETWORK, network.name());
         Entries observed = NetworkDocument.observedValues(network.json());
         Entries body = NON_DEFAULT_VALUES.filter(NetworkSpec.SCHEMA, observed);
@@ -49,7 +47,7 @@ public final class NetworkImporter {
         if (only.flatMap(NetworkImporter::defaultGateway).equals(only.flatMap(AddressPool::gateway))) {
             body = body.with("gateway", Value.NOTHING);
         }
-        if (network.labels().has("com.docker.stack.namespace") && isAllocated(body, cluster)) {
+        if (network.labels().has(StackNames.NAMESPACE_LABEL) && isAllocated(body, cluster)) {
             body = body.with("subnet", Value.NOTHING);
         }
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
@@ -62,18 +60,16 @@ public final class NetworkImporter {
     }
 
     /** Returns whether the network's only address setting is a subnet such as the swarm allocates. */
-    private static boolean isAllocated(Entries body, JsonNode cluster) {
-        List<String> pools = ObservedValues.texts(cluster.path("DefaultAddrPool"));
+    private static boolean isAllocated(Entries body, SwarmView cluster) {
+
         return Stream.of("gateway", "ip_range", "pool").allMatch(key -> body.get(key) instanceof Value.Nothing)
                 && NetworkSpec.of(body)
                         .subnet()
                         .flatMap(Cidr::parse)
-                        .filter(subnet -> subnet.prefixLength()
-                                == cluster.path("SubnetSize").asInt(24))
-                        .filter(subnet -> (pools.isEmpty() ? List.of("10.0.0.0/8") : pools)
-                                .stream()
-                                        .flatMap(pool -> Cidr.parse(pool).stream())
-                                        .anyMatch(subnet::overlaps))
+                        .filter(subnet -> subnet.prefixLength() == cluster.subnetSize())
+                        .filter(subnet -> cluster.addressPools().stream()
+                                .flatMap(pool -> Cidr.parse(pool).stream())
+                                .anyMatch(subnet::overlaps))
                         .isPresent();
     }
 
@@ -85,12 +81,6 @@ public final class NetworkImporter {
     }
 
     private static ObjectNode settings(JsonNode network) {
-        ObjectNode settings = EngineJson.object();
-        for (String field : List.of("IPAM", "Options", "ConfigFrom")) {
-            if (network.has(field)) {
-                settings.set(field, network.path(field));
-            }
-        }
-        return settings;
+        return ((ObjectNode) network.deepCopy()).retain("IPAM", "Options", "ConfigFrom");
     }
 }

@@ -8,7 +8,6 @@ import io.skep.swarm.document.ApiVersionCheck;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
@@ -18,6 +17,7 @@ import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a service. If an interrupted run already created it, updates it to the desired spec instead. */
 public record CreateService(Address address, Entries spec) implements ObjectStep {
@@ -51,13 +51,8 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, "");
-        String id = manager.post(
-                        ApiPath.to("/services/create"),
-                        ServiceDocument.patch(
-                                EngineJson.object(), address, options.spec(), references, context.ownership()),
-                        options.auth())
-                .path("ID")
-                .asString("");
-        return ObjectOutputs.toStored(SwarmService.ID, id, name);
+        ObjectNode document =
+                ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership());
+        return ObjectOutputs.toStored(SwarmService.ID, manager.createService(document, options.auth()), name);
     }
 }

@@ -10,13 +10,13 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /** Keeps what other tools have set in the fields of a service that {@code ignore_changes} names. */
 final class IgnoredFields {
@@ -67,13 +67,13 @@ final class IgnoredFields {
     }
 
     /** Completes the spec of {@link #forUpdate} with the ignored variables of the service, because the engine takes all at once. */
-    static Entries withKeptVariables(Entries spec, JsonNode current) {
+    static Entries withKeptVariables(Entries spec, TaskTemplate current) {
         if (!(spec.get(KEPT_ENV) instanceof Value.Items(var kept) && spec.get(ENV) instanceof Entries given)) {
             return spec;
         }
         Entries env = given;
-        for (JsonNode line : current.at("/TaskTemplate/ContainerSpec/Env")) {
-            String[] parts = line.asString().split("=", 2);
+        for (String line : current.env()) {
+            String[] parts = line.split("=", 2);
             if (kept.contains(Values.text(parts[0]))) {
                 env = env.with(parts[0], Values.text(parts.length > 1 ? parts[1] : ""));
             }

@@ -78,7 +78,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
                 notes.add("service " + service.name() + " " + reason.get());
             } else if (reason.isEmpty() && !spread.even()) {
                 uneven.add(new UnevenService(address, countsByHostname(spread, nodes), updatePolicy(service)));
-                LocalVolumes volumes = LocalVolumes.of(service.spec());
+                LocalVolumes volumes = LocalVolumes.of(service);
                 if (!volumes.isEmpty()) {
                     notes.add("service " + service.name() + " uses " + volumes
                             + ", so a task that moves to another node starts without that data");

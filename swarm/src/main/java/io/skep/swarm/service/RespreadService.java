@@ -8,7 +8,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.TaskSpread;
 import io.skep.swarm.service.rollout.ConvergeService;
@@ -70,11 +69,6 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
 
     private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
         String id = readService(context).id();
-        Managers.execute(
-                context,
-                manager -> manager.updateSpec(
-                        ApiPath.to("/services", id),
-                        ApiPath.to("/services", id, "update"),
-                        UpdateService::forceUpdate));
+        Managers.execute(context, manager -> manager.updateService(id, UpdateService::forceUpdate));
     }
 }

@@ -51,7 +51,7 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
         Entries observed = keepUntaggedDigest(service, observe(service, COMPOSE_SPELLING));
         Entries body = NON_DEFAULTS.filter(ServiceSchema.SCHEMA, observed).with("wait", Value.NOTHING);
         Map<String, String> networkIds = new TreeMap<>();
-        service.networkIds().forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
+        service.template().networkIds().forEach(id -> networkIds.put(networks.getOrDefault(id, id), id));
         List<String> unsupported = new ArrayList<>(UnsupportedFields.describeLostFields(
                 service.spec(),
                 ServiceDocument.patch(

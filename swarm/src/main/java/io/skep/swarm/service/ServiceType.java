@@ -140,7 +140,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         Entries values = ServiceDocument.read(
                 service.json(),
                 target.spec(),
-                Networks.referencesById(manager, context, spec.networkReferences(), service.networkIds()),
+                Networks.referencesById(
+                        manager,
+                        context,
+                        spec.networkReferences(),
+                        service.template().networkIds()),
                 ServiceReferences.contentReferencesById(context, spec));
         // A job that failed under another tool is not run by surprise, and neither is a scheduled one.
         boolean failed = !ObjectOutputs.of(target.outputs()).imported()

@@ -11,6 +11,7 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
@@ -68,7 +69,7 @@ public record UpdateService(
                 ApiPath.to("/services", id, "update"),
                 (current, spec) -> {
                     scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
-                    Entries fields = IgnoredFields.withKeptVariables(options.spec(), spec);
+                    Entries fields = IgnoredFields.withKeptVariables(options.spec(), TaskTemplate.of(spec));
                     RemovedFields.removeFrom(spec, removed);
                     ServiceDocument.patch(spec, address, fields, references, context.ownership());
                     return forceIfStuck(new SwarmService(current), spec, blocked);

@@ -57,14 +57,14 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
     }
 
     private static Map<String, String> obstacles(SwarmService service, List<NodeView> nodes, List<SwarmTask> placed) {
-        Placement placement = Placement.of(service.spec());
+        Placement placement = Placement.of(service);
         Map<String, List<SwarmTask>> byNode = placed.stream().collect(Collectors.groupingBy(SwarmTask::nodeId));
         Map<String, String> obstacles = new HashMap<>();
         for (NodeView node : nodes) {
             List<SwarmTask> tasks = byNode.getOrDefault(node.id(), List.of());
             placement
                     .obstacleOn(
-                            node.json(),
+                            node,
                             tasks.stream().map(TaskClaim::ofTask).reduce(TaskClaim.NONE, TaskClaim::plus),
                             tasks.stream()
                                     .filter(task -> task.serviceId().equals(service.id()))
@@ -83,7 +83,7 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
                 "does not satisfy the constraint on "
                         + placement.constraints().stream()
                                 .filter(constraint ->
-                                        !placement.retaining(constraint::equals).satisfiesConstraints(node.json()))
+                                        !placement.retaining(constraint::equals).satisfiesConstraints(node))
                                 .map(Constraint::key)
                                 .distinct()
                                 .collect(Collectors.joining(" and "));

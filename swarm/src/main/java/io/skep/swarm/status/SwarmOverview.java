@@ -3,8 +3,10 @@ package io.skep.swarm.status;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.document.PortConfig;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListingEngineReader;
 import io.skep.swarm.engineapi.NodeView;
@@ -15,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Everything that one manager knows about the swarm. Reading it contacts no other host, so it is cheap enough to poll.
@@ -39,12 +40,6 @@ public record SwarmOverview(
     /** An amount of CPU, in billionths of a CPU, and of memory, in bytes. */
     public record Resources(long nanoCpus, long memoryBytes) {
         static final Resources NONE = new Resources(0, 0);
-
-        static Resources of(JsonNode resources) {
-            return new Resources(
-                    resources.path("NanoCPUs").asLong(0),
-                    resources.path("MemoryBytes").asLong(0));
-        }
 
         Resources plus(Resources other) {
             return new Resources(nanoCpus + other.nanoCpus, memoryBytes + other.memoryBytes);
@@ -89,24 +84,17 @@ public record SwarmOverview(
             throws RemoteException, InterruptedException {
         Map<String, List<String>> ports = new HashMap<>();
         for (SwarmService service : SwarmService.list(manager)) {
-            // Only the endpoint has the numbers that Swarm picks, but it is empty until they are allocated.
-            JsonNode allocated = service.json().at("/Endpoint/Ports");
+            List<PortConfig> known = service.allocatedPorts().isEmpty() ? service.ports() : service.allocatedPorts();
             ports.put(
                     service.name(),
-                    (allocated.isEmpty() ? service.spec().at("/EndpointSpec/Ports") : allocated)
-                            .valueStream()
-                            .map(SwarmOverview::describePort)
-                            .toList());
+                    known.stream().map(SwarmOverview::describePort).toList());
         }
         return ports;
     }
 
-    private static String describePort(JsonNode port) {
-        long published = port.path("PublishedPort").asLong(0);
-        return (published == 0 ? "dynamic" : Long.toString(published)) + "->"
-                + port.path("TargetPort").asLong(0) + "/"
-                + port.path("Protocol").asString("tcp")
-                + (port.path("PublishMode").asString("").equals("host") ? " (host mode)" : "");
+    private static String describePort(PortConfig port) {
+        return (port.published() == 0 ? "dynamic" : Long.toString(port.published())) + "->" + port.target() + "/"
+                + port.protocol() + (port.hostMode() ? " (host mode)" : "");
     }
 
     private static Map<String, NodeDetails> readNodes(EngineReader manager)
@@ -114,7 +102,11 @@ public record SwarmOverview(
         Map<String, Resources> reserved = new HashMap<>();
         for (SwarmTask task : SwarmTask.list(manager)) {
             if (task.shouldRun()) {
-                reserved.merge(task.nodeId(), Resources.of(task.spec().at("/Resources/Reservations")), Resources::plus);
+                TaskTemplate template = task.template();
+                reserved.merge(
+                        task.nodeId(),
+                        new Resources(template.reservedNanoCpus(), template.reservedMemory()),
+                        Resources::plus);
             }
         }
         Map<String, NodeDetails> nodes = new HashMap<>();
@@ -124,9 +116,9 @@ public record SwarmOverview(
                     .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                     .sorted()
                     .toList();
-            nodes.put(
-                    id,
-                    new NodeDetails(Resources.of(node.resources()), reserved.getOrDefault(id, Resources.NONE), labels));
+            Resources capacity =
+                    new Resources(node.nanoCpus().orElse(0), node.memoryBytes().orElse(0));
+            nodes.put(id, new NodeDetails(capacity, reserved.getOrDefault(id, Resources.NONE), labels));
         }
         return nodes;
     }

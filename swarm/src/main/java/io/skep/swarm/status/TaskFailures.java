@@ -1,6 +1,7 @@
 package io.skep.swarm.status;
 
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.document.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -8,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The task failures that a service has not yet recovered from. Counting running tasks does not reveal them, because a
@@ -48,9 +48,10 @@ public record TaskFailures(int count, String lastError) {
      * starts a new history.
      */
     private static List<SwarmTask> unrecoveredFailures(List<SwarmTask> slot, Instant now) {
-        JsonNode spec = slot.getLast().spec();
+        TaskTemplate template = slot.getLast().template();
         List<SwarmTask> failed = slot.reversed().stream()
-                .takeWhile(task -> task.spec().equals(spec) && !task.state().equals("shutdown"))
+                .takeWhile(task ->
+                        task.template().equals(template) && !task.state().equals("shutdown"))
                 .filter(TaskFailures::hasCrashed)
                 .toList();
         Duration recoveryPeriod = failed.stream()
@@ -65,7 +66,7 @@ public record TaskFailures(int count, String lastError) {
         return task.hasFailed()
                 || (task.isComplete()
                         && task.jobIteration().isEmpty()
-                        && task.restartCondition().equals("any"));
+                        && task.template().restartCondition().equals("any"));
     }
 
     private static Instant endTime(SwarmTask task) {

@@ -5,13 +5,12 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.volume.SwarmVolume;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The volumes that the hosts' engines list. Their options are left out, because they may hold credentials.
@@ -61,11 +60,8 @@ public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
     private static VolumeListing read(ReadContext context, Address host) throws InterruptedException {
         try {
             return new VolumeListing(
-                    HostEngines.reader(context, host)
-                            .getObject(ApiPath.to("/volumes"))
-                            .path("Volumes")
-                            .valueStream()
-                            .filter(volume -> !volume.path("Name").asString("").matches("[0-9a-f]{64}"))
+                    SwarmVolume.listAll(HostEngines.reader(context, host)).stream()
+                            .filter(volume -> !volume.name().matches("[0-9a-f]{64}"))
                             .map(volume -> of(volume, host))
                             .toList(),
                     List.of());
@@ -78,13 +74,12 @@ public record VolumeListing(List<ListedVolume> volumes, List<Address> unread) {
         return new VolumeListing(List.of(), List.of(host));
     }
 
-    private static ListedVolume of(JsonNode volume, Address host) {
-        String driver = volume.path("Driver").asString("");
+    private static ListedVolume of(SwarmVolume volume, Address host) {
         return new ListedVolume(
-                volume.path("Name").asString(""),
-                driver,
-                Optional.of(host).filter(_ -> !volume.has("ClusterVolume")),
-                volume.at("/ClusterVolume/Spec/Group").asString(""),
-                !driver.equals("local") || !volume.path("Options").isEmpty());
+                volume.name(),
+                volume.driver(),
+                Optional.of(host).filter(_ -> !volume.isClusterVolume()),
+                volume.group(),
+                !volume.driver().equals("local") || volume.hasOptions());
     }
 }

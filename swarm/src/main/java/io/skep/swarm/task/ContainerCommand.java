@@ -35,9 +35,7 @@ public record ContainerCommand(String container, List<String> args) {
         ObjectNode request = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
         ArrayNode command = request.putArray("Cmd");
         args.forEach(command::add);
-        String id = engine.post(ApiPath.to("/containers", container, "exec"), request)
-                .path("Id")
-                .asString("");
+        String id = engine.create(ApiPath.to("/containers", container, "exec"), request);
         LineAssembler output = new LineAssembler(lines);
         try {
             ObjectNode start = EngineJson.object().put("Detach", false).put("Tty", false);
@@ -45,11 +43,8 @@ public record ContainerCommand(String container, List<String> args) {
         } finally {
             output.finish();
         }
-        ObjectNode result = engine.getObject(ApiPath.to("/exec", id, "json"));
-        if (result.path("Running").asBoolean(false)) {
-            throw RemoteException.outcomeUnknown(
-                    engine.host() + ": the output stream ended, but the command is still running");
-        }
-        return result.path("ExitCode").asInt(0);
+        return engine.exitCode(id)
+                .orElseThrow(() -> RemoteException.outcomeUnknown(
+                        engine.host() + ": the output stream ended, but the command is still running"));
     }
 }

@@ -73,7 +73,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
                 task.desiredState(),
                 task.since(),
                 task.error(),
-                task.image(),
+                task.template().image(),
                 task.containerId());
     }
 

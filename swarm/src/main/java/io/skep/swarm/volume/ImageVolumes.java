@@ -5,6 +5,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,8 @@ public record ImageVolumes(Map<Address, List<String>> uncovered, List<Written> w
                 service.mounts().stream().map(mount -> clean(mount.target())).toList();
         return !image.isWellFormed()
                 ? Optional.empty()
-                : engine.find(image.inspectPath())
-                        .map(found -> found.at("/Config/Volumes").propertyNames().stream()
+                : ImageView.find(engine, image)
+                        .map(found -> found.volumes().stream()
                                 .map(ImageVolumes::clean)
                                 .filter(path -> !targets.contains(path))
                                 .sorted()

@@ -20,23 +20,27 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A cluster volume, as a manager reports it. */
-record SwarmVolume(JsonNode json) implements SwarmObject {
+/** A volume, as an engine reports it. Only a cluster volume is an object of the swarm. */
+public record SwarmVolume(JsonNode json) implements SwarmObject {
     static final String ID = "volume_id";
 
     private static final int MAX_ATTEMPTS = 6;
+
+    /** Lists an engine's local volumes and, on a manager, the cluster volumes. */
+    public static List<SwarmVolume> listAll(EngineReader engine) throws RemoteException, InterruptedException {
+        return engine.getObject(ApiPath.to("/volumes"))
+                .path("Volumes")
+                .valueStream()
+                .map(SwarmVolume::new)
+                .toList();
+    }
 
     /** Lists all cluster volumes, without the manager's local ones. An engine that is too old has none. */
     static List<SwarmVolume> list(EngineReader manager) throws RemoteException, InterruptedException {
         if (manager.version().compareTo(ApiVersion.parse(VolumeSpec.MIN_API_VERSION)) < 0) {
             return List.of();
         }
-        return manager.getObject(ApiPath.to("/volumes"))
-                .path("Volumes")
-                .valueStream()
-                .filter(volume -> volume.has("ClusterVolume"))
-                .map(SwarmVolume::new)
-                .toList();
+        return listAll(manager).stream().filter(SwarmVolume::isClusterVolume).toList();
     }
 
     static Optional<SwarmVolume> named(EngineReader manager, String name) throws RemoteException, InterruptedException {
@@ -95,6 +99,22 @@ record SwarmVolume(JsonNode json) implements SwarmObject {
     @Override
     public Entries outputs() {
         return ObjectOutputs.toStored(ID, id(), name());
+    }
+
+    public boolean isClusterVolume() {
+        return json.has("ClusterVolume");
+    }
+
+    public String driver() {
+        return json.path("Driver").asString("");
+    }
+
+    public boolean hasOptions() {
+        return !json.path("Options").isEmpty();
+    }
+
+    public String group() {
+        return json.at("/ClusterVolume/Spec/Group").asString("");
     }
 
     ApiPath apiPath() {

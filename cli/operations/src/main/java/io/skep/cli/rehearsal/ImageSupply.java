@@ -20,7 +20,7 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
-import io.skep.swarm.image.Platform;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Brings the services' images to lab hosts, as archives that their engines preload. An image comes from a real node if
@@ -125,14 +124,13 @@ final class ImageSupply {
         List<String> incomplete = new ArrayList<>();
         for (EngineLocation location : locations) {
             Optional<EngineReader> engine = engine(location, service);
-            Optional<ObjectNode> found =
-                    engine.isEmpty() ? Optional.empty() : engine.get().find(image.inspectPath());
-            if (found.isPresent() && !EngineImages.isDescribed(found.get())) {
+            Optional<ImageView> found = engine.isEmpty() ? Optional.empty() : ImageView.find(engine.get(), image);
+            if (found.isPresent() && !found.get().isDescribed()) {
                 incomplete.add(location.label());
             } else if (found.isPresent() && runsHere(found.get(), service)) {
                 real.progress("Copying " + image.withoutDigest().text() + " from " + location.label());
                 Optional<String> name =
-                        download(engine.orElseThrow(), found.get().path("Id").asString(""), image);
+                        download(engine.orElseThrow(), found.get().id().text(), image);
                 if (name.isEmpty()) {
                     incomplete.add(location.label());
                     continue;
@@ -155,13 +153,9 @@ final class ImageSupply {
         return image.text();
     }
 
-    private boolean runsHere(ObjectNode image, Address service) throws RemoteException, InterruptedException {
+    private boolean runsHere(ImageView image, Address service) throws RemoteException, InterruptedException {
         Optional<EngineReader> local = engine(EngineLocation.LOCAL, service);
-        return local.isEmpty()
-                || new EngineImages(local.get())
-                        .nativePlatform()
-                        .canRun(Platform.parse(image.path("Os").asString("") + "/"
-                                + image.path("Architecture").asString("")));
+        return local.isEmpty() || new EngineImages(local.get()).nativePlatform().canRun(image.platform());
     }
 
     /** Returns the image's name in the copy, or empty if the engine exports the image without its content. */

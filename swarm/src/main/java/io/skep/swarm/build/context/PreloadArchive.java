@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An image archive that a build uses as a base.
@@ -58,13 +58,13 @@ public record PreloadArchive(Path file, String manifest) {
                 return false;
             }
             for (JsonNode tag : image.path("RepoTags")) {
-                Optional<ObjectNode> found = engine.find(new ImageName(tag.asString("")).inspectPath());
+                Optional<ImageView> found = ImageView.find(engine, new ImageName(tag.asString("")));
                 if (found.isEmpty()) {
                     return false;
-                } else if (!found.get().path("Id").asString("").equals(id)) {
+                } else if (!found.get().id().text().equals(id)) {
                     // The containerd store has IDs of its own.
                     contents = contents.isEmpty() ? readContents() : contents;
-                    if (!ImageContent.ofInspection(found.get()).isImageOf(contents, id)) {
+                    if (!ImageContent.ofInspection(found.get().json()).isImageOf(contents, id)) {
                         return false;
                     }
                 }

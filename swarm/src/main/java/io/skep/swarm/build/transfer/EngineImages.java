@@ -2,37 +2,27 @@ package io.skep.swarm.build.transfer;
 
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Platform;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the images of one engine. */
 public record EngineImages(EngineReader engine) {
     /** Returns the platform of an image, or empty if the engine does not have the image. */
     public Optional<Platform> platformOf(ImageName image) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> found = engine.find(image.inspectPath());
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                isDescribed(found.get())
-                        ? Platform.parse(found.get().path("Os").asString("") + "/"
-                                + found.get().path("Architecture").asString(""))
-                        : nativePlatform());
-    }
-
-    /** Returns whether an inspection says anything. Engine 28 describes an image that is missing a blob as empty. */
-    public static boolean isDescribed(JsonNode image) {
-        return !image.path("Os").asString("").isEmpty();
+        Optional<ImageView> found = ImageView.find(engine, image);
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(found.get().isDescribed() ? found.get().platform() : nativePlatform());
     }
 
     /** Returns the platform that the engine runs on. */
@@ -42,28 +32,22 @@ public record EngineImages(EngineReader engine) {
 
     /** Returns the names of the images that skep built. */
     public List<ImageName> built() throws RemoteException, InterruptedException {
-        return engine.list(ApiPath.to("/images/json")).stream()
-                .flatMap(EngineImages::builtNames)
+        return ImageView.list(engine).stream()
+                .flatMap(image -> image.tags().stream())
+                .filter(ImageName::isBuilt)
                 .toList();
-    }
-
-    private static Stream<ImageName> builtNames(JsonNode image) {
-        return image.path("RepoTags")
-                .valueStream()
-                .map(tag -> new ImageName(tag.asString("")))
-                .filter(ImageName::isBuilt);
     }
 
     /** Returns whether a running container uses the image. */
     public boolean isRunning(ImageName image) throws RemoteException, InterruptedException {
-        return engine.list(ApiPath.to("/containers/json")).stream()
-                .anyMatch(container -> container.path("Image").asString("").equals(image.text()));
+        return engine.containers(false).stream()
+                .anyMatch(container -> container.image().equals(image.text()));
     }
 
     /** Returns whether the engine has the image, and BuildKit did not build it. */
     public boolean isLegacyBuild(ImageName image) throws RemoteException, InterruptedException {
-        return engine.find(image.inspectPath())
-                .filter(found -> !found.path("Comment").asString("").startsWith("buildkit."))
+        return ImageView.find(engine, image)
+                .filter(found -> !found.comment().startsWith("buildkit."))
                 .isPresent();
     }
 
@@ -87,6 +71,26 @@ public record EngineImages(EngineReader engine) {
         return engine.info().usesContainerdStore();
     }
 
+    /** A record of BuildKit's cache. One that was never used has the epoch as its last use. */
+    public record CacheRecord(String id, long size, Instant lastUse) {}
+
+    public List<CacheRecord> buildCache() throws RemoteException, InterruptedException {
+        JsonNode usage = engine.getObject(
+                ApiPath.to("/system/df").with("type", "build-cache").with("verbose", "true"));
+        return usage.optional("BuildCache")
+                .filter(JsonNode::isArray)
+                .orElse(usage.at("/BuildCacheUsage/Items"))
+                .valueStream()
+                .map(entry -> new CacheRecord(
+                        entry.path("ID").asString(""),
+                        entry.path("Size").asLong(0),
+                        entry.path("LastUsedAt").isString()
+                                ? OffsetDateTime.parse(entry.path("LastUsedAt").asString())
+                                        .toInstant()
+                                : Instant.EPOCH))
+                .toList();
+    }
+
     /**
      * Returns how many leading layers the engine has. A layer is stored on top of its parents, so only a common prefix
      * counts.
@@ -95,17 +99,15 @@ public record EngineImages(EngineReader engine) {
      */
     int countPresent(List<String> diffIds, boolean onlyBuilt) throws RemoteException, InterruptedException {
         int longest = 0;
-        for (ObjectNode image : engine.list(ApiPath.to("/images/json"))) {
-            if (onlyBuilt && builtNames(image).findAny().isEmpty()) {
+        for (ImageView image : ImageView.list(engine)) {
+            if (onlyBuilt && image.tags().stream().noneMatch(ImageName::isBuilt)) {
                 continue;
             }
-            JsonNode layers = engine.find(new ImageName(image.path("Id").asString("")).inspectPath())
-                    .orElseGet(EngineJson::object)
-                    .path("RootFS")
-                    .path("Layers");
+            List<String> layers =
+                    ImageView.find(engine, image.id()).map(ImageView::layers).orElse(List.of());
             int count = 0;
-            while (count < diffIds.size()
-                    && diffIds.get(count).equals(layers.path(count).asString(""))) {
+            while (count < Math.min(diffIds.size(), layers.size())
+                    && diffIds.get(count).equals(layers.get(count))) {
                 count++;
             }
             longest = Math.max(longest, count);

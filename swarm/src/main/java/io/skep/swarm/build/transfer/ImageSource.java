@@ -112,9 +112,7 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         container.putArray("Cmd").add("true");
         ApiPath create = ApiPath.to("/containers/create");
         boolean isNative = new EngineImages(target).nativePlatform().canRun(platform);
-        String id = target.post(isNative ? create : create.with("platform", platform.toString()), container)
-                .path("Id")
-                .asString("");
+        String id = target.create(isNative ? create : create.with("platform", platform.toString()), container);
         target.delete(ApiPath.to("/containers", id).with("v", "true"));
     }
 }

@@ -8,6 +8,7 @@ import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.RequestBody;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Platform;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -97,7 +98,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
     static SavedImage flatten(ImageName name, WorkDirectory directory)
             throws IOException, RemoteException, InterruptedException {
         EngineApi engine = new EngineApi(directory.location().label(), directory.connection());
-        ObjectNode image = engine.getObject(name.inspectPath());
+        ImageView image = new ImageView(engine.getObject(name.inspectPath()));
         Platform platform = new EngineImages(engine).platformOf(name).orElseThrow();
         Path file = directory.local().resolve("layer.tar");
         // The name lets a resumed step remove the container of a killed one.
@@ -107,8 +108,8 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         JsonNode settings;
         try (OutputStream out = Files.newOutputStream(file)) {
             boolean hasCommand = createContainer(engine, name, container);
-            settings = EngineImages.isDescribed(image)
-                    ? image.path("Config")
+            settings = image.isDescribed()
+                    ? image.config()
                     : engine.getObject(ApiPath.to("/containers", container, "json"))
                             .withObjectProperty("Config")
                             .without(hasCommand ? List.of("Hostname", "Image") : List.of("Hostname", "Image", "Cmd"));
@@ -122,10 +123,8 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         }
         ObjectNode config = EngineJson.object().put("os", platform.os()).put("architecture", platform.architecture());
         config.set("config", settings);
-        // The comment says which builder made the image.
-        config.putArray("history")
-                .addObject()
-                .put("comment", image.path("Comment").asString(""));
+
+        config.putArray("history").addObject().put("comment", image.comment());
         config.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(digest);
         Layer layer = new Layer(digest, digest, Files.size(file), () -> () -> Files.newInputStream(file));
         return new SavedImage(name, EngineJson.write(config), List.of(layer));

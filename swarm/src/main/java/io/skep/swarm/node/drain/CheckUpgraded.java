@@ -9,8 +9,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -136,11 +134,10 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
         return service.schedulingError().isPresent()
                 && Managers.executeOnce(context, manager -> {
                     Optional<Placement> placement =
-                            SwarmService.find(manager, service.id()).map(found -> Placement.of(found.spec()));
+                            SwarmService.find(manager, service.id()).map(Placement::of);
                     return placement.isEmpty()
                             || manager.nodes().stream()
                                             .filter(node -> !node.id().equals(id) || node.isActive())
-                                            .map(NodeView::json)
                                             .mapToLong(placement.get()::capacityOf)
                                             .sum()
                                     < service.replicas();
@@ -150,10 +147,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
     /** After a restart, the managers have a task's earlier state until its node reports again, which may be well after it is ready. */
     private boolean hasStopped(ApplyContext context, SwarmTask task) throws RemoteException, InterruptedException {
         return !task.containerId().isEmpty()
-                && HostEngines.reader(context, address)
-                        .find(ApiPath.to("/containers", task.containerId(), "json"))
-                        .filter(container -> container.at("/State/Running").asBoolean(false))
-                        .isEmpty();
+                && !HostEngines.reader(context, address).isRunning(task.containerId());
     }
 
     private boolean hadOverlayConnectivity(ApplyContext context) {

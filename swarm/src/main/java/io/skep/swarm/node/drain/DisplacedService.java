@@ -34,7 +34,7 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
      * Returns why the service would lose tasks if only the given nodes remained, or empty if they have enough capacity.
      */
     Optional<String> refusalReason(List<NodeView> remaining) {
-        Placement placement = Placement.of(service.spec());
+        Placement placement = Placement.of(service);
         long capacity = placement.maxTasks(remaining);
         return capacity < Math.min(status.totalRunning(), status.replicas())
                 ? Optional.of("service " + status.name() + " needs " + status.replicas()
@@ -49,8 +49,8 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
 
     /** Returns a warning if the service's tasks would move to one of the remaining nodes and leave data behind. */
     Optional<Diagnostic> warning(List<NodeView> remaining) {
-        LocalVolumes volumes = LocalVolumes.of(service.spec());
-        return volumes.isEmpty() || remaining.stream().noneMatch(Placement.of(service.spec())::isEligible)
+        LocalVolumes volumes = LocalVolumes.of(service);
+        return volumes.isEmpty() || remaining.stream().noneMatch(Placement.of(service)::isEligible)
                 ? Optional.empty()
                 : Optional.of(volumes.leftBehindWarning(
                         "The service " + status.name(), "Draining moves tasks to other nodes."));

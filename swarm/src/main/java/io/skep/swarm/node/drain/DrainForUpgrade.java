@@ -95,7 +95,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         for (DisplacedService service : services) {
             // The scheduler prefers nodes without a task of the service. The others have the image already.
             nodes.stream()
-                    .filter(Placement.of(service.service().spec())::isEligible)
+                    .filter(Placement.of(service.service())::isEligible)
                     .map(NodeView::id)
                     .filter(id -> service.status().runningOn(id) == 0)
                     .flatMap(id -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream())

@@ -7,10 +7,10 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -35,8 +35,7 @@ public final class ImagePrefetch {
                 ImageName image = imageOf(service);
                 if (image.isWellFormed()
                         && seen.add(image)
-                        && engine.find(ApiPath.to("/images", (image.text() + "/json").split("/", -1)))
-                                .isEmpty()) {
+                        && ImageView.find(engine, image).isEmpty()) {
                     context.progress("pulling " + image.withoutDigest().text() + " on " + node.label());
                     try {
                         engine.pull(image.text(), auth(context, service, image));

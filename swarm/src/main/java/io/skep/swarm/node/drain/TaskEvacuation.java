@@ -5,10 +5,9 @@ import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.UpgradePolicy;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.OwnerLabels;
-import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
@@ -213,15 +212,12 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
 
         private static void updateReplicas(ApplyContext context, ReplicaStatus service, ReplicaUpdate update)
                 throws RemoteException, InterruptedException {
-            ApiPath path = ApiPath.to("/services", service.id());
             Managers.execute(context, manager -> {
-                if (manager.find(path).isPresent()) {
-                    manager.updateSpec(path, ApiPath.to("/services", service.id(), "update"), spec -> {
-                        ObjectNode replicated = DocumentWriter.getOrCreateObject(
-                                DocumentWriter.getOrCreateObject(spec, "Mode"), "Replicated");
+                if (SwarmService.find(manager, service.id()).isPresent()) {
+                    manager.updateService(service.id(), spec -> {
+                        ObjectNode replicated = spec.withObject("/Mode/Replicated");
                         long current = replicated.path("Replicas").asLong(0);
-                        replicated.put(
-                                "Replicas", update.apply(current, DocumentWriter.getOrCreateObject(spec, "Labels")));
+                        replicated.put("Replicas", update.apply(current, spec.withObjectProperty("Labels")));
                         return spec;
                     });
                 }

@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 
@@ -21,7 +22,9 @@ public record RotateJoinTokens(Address address) implements ClusterStep {
         ApiPath update =
                 ApiPath.to("/swarm/update").with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
         Managers.execute(
-                context, manager -> manager.updateSpec(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
+                context,
+                manager -> manager.updateSpec(
+                        ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true, RegistryAuth.NONE));
         return Entries.NONE;
     }
 }

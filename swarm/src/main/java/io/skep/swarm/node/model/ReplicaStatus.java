@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The task counts of a replicated service at one point in time.
@@ -133,18 +132,16 @@ public record ReplicaStatus(
      * @param tasks all tasks of the service, including its history
      */
     private static Optional<String> noReplacementReason(SwarmTask task, List<SwarmTask> tasks) {
-        JsonNode policy = task.spec().path("RestartPolicy");
-        if (task.restartCondition().equals("none")) {
+        if (task.template().restartCondition().equals("none")) {
             return Optional.of("its restart condition is \"none\"");
         }
-        long attempts = policy.path("MaxAttempts").asLong(0);
-        // With a window, old attempts stop counting. The limit is certain to be reached only if there is no window.
-        if (attempts == 0 || policy.path("Window").asLong(0) > 0) {
+        long attempts = task.template().restartLimit();
+        if (attempts == 0) {
             return Optional.empty();
         }
         long restarts = tasks.stream()
                         .filter(other -> other.slotNumber() == task.slotNumber()
-                                && other.spec().equals(task.spec()))
+                                && other.template().equals(task.template()))
                         .count()
                 - 1;
         return restarts >= attempts ? Optional.of("it has used up its max_attempts of " + attempts) : Optional.empty();

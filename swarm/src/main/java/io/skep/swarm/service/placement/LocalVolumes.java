@@ -4,7 +4,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
-import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The data of a service that is stored separately on each node: named local volumes, and bind mounts. The swarm moves
@@ -59,12 +59,12 @@ public record LocalVolumes(List<String> names) {
         List<String> names = new ArrayList<>();
         service.mounts().forEach(mount -> {
             String source = mount.source().orElse(mount.rawSource() instanceof Value.Masked ? SENSITIVE : "");
-            boolean local = isLocal(
+            boolean local = isLocal(new TaskTemplate.Mount(
                     mount.type(),
                     source,
                     mount.readOnly(),
                     mount.volume().driver(),
-                    mount.volume().options().getOrDefault("type", ""));
+                    mount.volume().options().getOrDefault("type", "")));
             if (local && sourceFilter.test(source)) {
                 names.add(sensitive ? SENSITIVE : source);
             }
@@ -72,31 +72,26 @@ public record LocalVolumes(List<String> names) {
         return new LocalVolumes(names);
     }
 
-    /** Finds the local data in a service spec from the Engine API. */
-    public static LocalVolumes of(JsonNode spec) {
-        return new LocalVolumes(spec.at("/TaskTemplate/ContainerSpec/Mounts")
-                .valueStream()
-                .filter(mount -> isLocal(
-                        mount.path("Type").asString("bind"),
-                        mount.path("Source").asString(""),
-                        mount.path("ReadOnly").asBoolean(false),
-                        mount.at("/VolumeOptions/DriverConfig/Name").asString(""),
-                        mount.at("/VolumeOptions/DriverConfig/Options/type").asString("")))
-                .map(mount -> mount.path("Source").asString(""))
-                .filter(source -> !ObservedValues.texts(spec.at("/TaskTemplate/Placement/Constraints"))
-                        .contains(LocalVolumeSpec.constraint(source)))
+    /** Finds the local data of a service in the swarm. */
+    public static LocalVolumes of(SwarmService service) {
+        TaskTemplate template = service.template();
+        return new LocalVolumes(template.mounts().stream()
+                .filter(LocalVolumes::isLocal)
+                .map(TaskTemplate.Mount::source)
+                .filter(source -> !template.constraints().contains(LocalVolumeSpec.constraint(source)))
                 .toList());
     }
 
-    private static boolean isLocal(String type, String source, boolean readOnly, String driver, String fileSystem) {
-        return !source.isEmpty()
-                && switch (type) {
+    private static boolean isLocal(TaskTemplate.Mount mount) {
+        return !mount.source().isEmpty()
+                && switch (mount.type()) {
                     case "volume" ->
-                        (driver.isEmpty() || driver.equals("local"))
-                                && LOCAL_FILE_SYSTEM.matcher(fileSystem).matches();
+                        Set.of("", "local").contains(mount.driver())
+                                && LOCAL_FILE_SYSTEM.matcher(mount.fileSystem()).matches();
                     case "bind" ->
-                        !KERNEL_PATH.matcher(source).matches()
-                                && !(readOnly && SYSTEM_PATH.matcher(source).matches());
+                        !KERNEL_PATH.matcher(mount.source()).matches()
+                                && !(mount.readOnly()
+                                        && SYSTEM_PATH.matcher(mount.source()).matches());
                     default -> false;
                 };
     }

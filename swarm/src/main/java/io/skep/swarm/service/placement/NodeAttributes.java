@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,12 +58,12 @@ public final class NodeAttributes {
     }
 
     /** Returns the document of a node about which only the specs of its three resources are known. */
-    public static ObjectNode declared(Entries host, Entries engine, Entries node) {
+    public static NodeView declared(Entries host, Entries engine, Entries node) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.putObject("Description")
                 .put("Hostname", READER.read(host).name().orElse(null));
         putLabels(document.withObject("/Description/Engine"), engine, List.of());
         putSpec(document, node, List.of());
-        return document;
+        return new NodeView(document);
     }
 }

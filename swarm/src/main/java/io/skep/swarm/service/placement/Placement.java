@@ -3,6 +3,9 @@ package io.skep.swarm.service.placement;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.PortConfig;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -11,9 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rules that limit where the swarm's scheduler may place a service's tasks. This is skep's one model of placement:
@@ -55,15 +55,16 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
         }
     }
 
-    /** Reads the placement from an Engine API service spec. */
-    public static Placement of(JsonNode spec) {
-        JsonNode placement = spec.path("TaskTemplate").path("Placement");
+    public static Placement of(SwarmService service) {
+        return of(service.template(), service.ports());
+    }
+
+    public static Placement of(TaskTemplate template, List<PortConfig> ports) {
         return new Placement(
-                parse(placement.path("Constraints").valueStream().map(entry -> entry.asString(""))),
-                placement.path("Platforms").valueStream().map(Platform::of).toList(),
-                placement.path("MaxReplicas").asLong(0),
-                TaskClaim.of(
-                        spec.path("TaskTemplate"), spec.path("EndpointSpec").path("Ports")));
+                parse(template.constraints()),
+                template.platforms().map(Platform::of).toList(),
+                template.maxPerNode(),
+                TaskClaim.of(template, ports));
     }
 
     /** Reads the placement from a service's attributes. Those that are known only after the apply restrict nothing. */
@@ -73,7 +74,7 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
 
     public static Placement of(ServiceSpec service) {
         return new Placement(
-                parse(service.constraints().stream()),
+                parse(service.constraints()),
                 OpaqueValues.containsUnknown(service.rawPlatforms())
                         ? List.of()
                         : service.platforms().stream().map(Platform::parse).toList(),
@@ -81,8 +82,10 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
                 TaskClaim.of(service));
     }
 
-    private static List<Constraint> parse(Stream<String> constraints) {
-        return constraints.flatMap(text -> Constraint.parse(text).stream()).toList();
+    private static List<Constraint> parse(List<String> constraints) {
+        return constraints.stream()
+                .flatMap(text -> Constraint.parse(text).stream())
+                .toList();
     }
 
     /** Returns whether a node is ready and active, and so accepts tasks. */
@@ -97,16 +100,16 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
 
     /** Returns whether a node accepts tasks and has the attributes and the platform that the service asks for. */
     public boolean isEligible(NodeView node) {
-        return isSchedulable(node) && satisfiesConstraints(node.json()) && supportsPlatform(node.json());
+        return isSchedulable(node) && satisfiesConstraints(node) && supportsPlatform(node);
     }
 
     /** Returns whether a node may satisfy the constraints, whatever its state. A running task needs no more to stay. */
-    public boolean satisfiesConstraints(JsonNode node) {
+    public boolean satisfiesConstraints(NodeView node) {
         return constraints.stream().allMatch(constraint -> constraint.mayMatch(node));
     }
 
     /** Returns how many of the service's tasks a node could run if it accepted tasks and ran no others. */
-    public long capacityOf(JsonNode node) {
+    public long capacityOf(NodeView node) {
         return satisfiesConstraints(node) && supportsPlatform(node)
                 ? Math.min(claim.timesOn(node), maxPerNode == 0 ? Integer.MAX_VALUE : maxPerNode)
                 : 0;
@@ -116,7 +119,7 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
     public long maxTasks(List<NodeView> nodes) {
         return nodes.stream()
                 .filter(Placement::isSchedulable)
-                .mapToLong(node -> capacityOf(node.json()))
+                .mapToLong(this::capacityOf)
                 .sum();
     }
 
@@ -126,8 +129,8 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
      * @param held what the tasks on the node hold
      * @param ownTasks how many of those tasks belong to this service
      */
-    public Optional<Obstacle> obstacleOn(ObjectNode node, TaskClaim held, long ownTasks) {
-        if (!isSchedulable(new NodeView(node))) {
+    public Optional<Obstacle> obstacleOn(NodeView node, TaskClaim held, long ownTasks) {
+        if (!isSchedulable(node)) {
             return Optional.of(Obstacle.UNAVAILABLE);
         } else if (!claim.fitsBeside(held, node)) {
             return Optional.of(Obstacle.RESOURCES);
@@ -162,11 +165,11 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
         return restrictions.isEmpty() ? "" : " (" + String.join(", ", restrictions) + ")";
     }
 
-    private boolean supportsPlatform(JsonNode node) {
+    private boolean supportsPlatform(NodeView node) {
         if (platforms.isEmpty()) {
             return true;
         }
-        Platform nodePlatform = Platform.of(node.path("Description").path("Platform"));
+        Platform nodePlatform = Platform.of(node.platform());
         return !nodePlatform.isKnown()
                 || platforms.stream().anyMatch(platform -> !platform.isKnown() || platform.equals(nodePlatform));
     }

@@ -43,7 +43,7 @@ public record SwarmSurvey(
                         || survey.services.stream()
                                 .anyMatch(service -> service.hasUnfinishedUpdate()
                                         || service.mode().isJob()
-                                        || !LocalVolumes.of(service.spec()).isEmpty());
+                                        || !LocalVolumes.of(service).isEmpty());
         return needsTasks ? survey.withTasks(manager) : survey;
     }
 

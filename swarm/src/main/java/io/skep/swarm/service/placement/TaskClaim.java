@@ -1,12 +1,16 @@
 package io.skep.swarm.service.placement;
 
+import io.skep.swarm.document.PortConfig;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.document.TaskTemplate;
+import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What one or more tasks hold on their node, so that other tasks cannot have it. A node that does not report its
@@ -26,20 +30,17 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
 
     /** Reads what a task from the Engine API holds. */
     public static TaskClaim ofTask(SwarmTask task) {
-        return of(task.spec(), task.json().at("/Status/PortStatus/Ports"));
+        return of(task.template(), task.ports());
     }
 
     /** Reads what a task with this template and these published ports holds. */
-    public static TaskClaim of(JsonNode template, JsonNode ports) {
-        JsonNode reservations = template.path("Resources").path("Reservations");
+    public static TaskClaim of(TaskTemplate template, List<PortConfig> ports) {
         return new TaskClaim(
-                reservations.path("NanoCPUs").asLong(0),
-                reservations.path("MemoryBytes").asLong(0),
-                ports.valueStream()
-                        .filter(port -> port.path("PublishMode").asString("").equals("host"))
-                        .filter(port -> port.path("PublishedPort").asLong(0) != 0)
-                        .map(port -> port.path("PublishedPort").asLong(0) + "/"
-                                + port.path("Protocol").asString("tcp"))
+                template.reservedNanoCpus(),
+                template.reservedMemory(),
+                ports.stream()
+                        .filter(port -> port.hostMode() && port.published() != 0)
+                        .map(port -> port.published() + "/" + port.protocol())
                         .collect(Collectors.toSet()));
     }
 
@@ -71,23 +72,23 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
         return !Collections.disjoint(hostPorts, other.hostPorts);
     }
 
-    boolean fitsBeside(TaskClaim held, JsonNode node) {
+    boolean fitsBeside(TaskClaim held, NodeView node) {
         return timesBeside(held, node) > 0;
     }
 
     /** Returns how many such claims fit on an empty node. */
-    long timesOn(JsonNode node) {
+    long timesOn(NodeView node) {
         return Math.min(timesBeside(NONE, node), hostPorts.isEmpty() ? Integer.MAX_VALUE : 1);
     }
 
-    private long timesBeside(TaskClaim held, JsonNode node) {
-        JsonNode total = node.path("Description").path("Resources");
+    private long timesBeside(TaskClaim held, NodeView node) {
+
         return Math.min(
-                times(nanoCpus, held.nanoCpus, total.path("NanoCPUs")),
-                times(memoryBytes, held.memoryBytes, total.path("MemoryBytes")));
+                times(nanoCpus, held.nanoCpus, node.nanoCpus()),
+                times(memoryBytes, held.memoryBytes, node.memoryBytes()));
     }
 
-    private static long times(long wanted, long held, JsonNode total) {
-        return wanted <= 0 || !total.isNumber() ? Integer.MAX_VALUE : (total.asLong(0) - held) / wanted;
+    private static long times(long wanted, long held, OptionalLong total) {
+        return wanted <= 0 || total.isEmpty() ? Integer.MAX_VALUE : (total.getAsLong() - held) / wanted;
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A snapshot of how the tasks of a replicated service are spread over its eligible nodes. Has no side effects.
@@ -29,8 +28,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
 
     /** Computes the spread of a service from all nodes and tasks in its swarm. */
     public static TaskSpread of(SwarmService service, List<NodeView> nodes, List<SwarmTask> tasks) {
-        JsonNode spec = service.spec();
-        Placement placement = Placement.of(spec);
+        Placement placement = Placement.of(service);
 
         Map<String, TaskClaim> held = new HashMap<>();
         Map<String, Long> own = new HashMap<>();
@@ -50,22 +48,15 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
             hasCapacity.put(
                     nodeId,
                     placement
-                            .obstacleOn(node.json(), held.getOrDefault(nodeId, TaskClaim.NONE), count)
+                            .obstacleOn(node, held.getOrDefault(nodeId, TaskClaim.NONE), count)
                             .isEmpty());
         }
-        return new TaskSpread(counts, isEven(eligible, counts, hasCapacity, preferences(spec)));
-    }
-
-    /** Returns the labels that a service spec spreads its tasks over, the most significant first. */
-    public static List<String> preferences(JsonNode spec) {
-        return spec.at("/TaskTemplate/Placement/Preferences")
-                .valueStream()
-                .map(preference -> preference.at("/Spread/SpreadDescriptor").asString(""))
-                .toList();
+        return new TaskSpread(
+                counts, isEven(eligible, counts, hasCapacity, service.template().preferences()));
     }
 
     /** Returns the group that a node is in for a spread preference. */
-    public static String groupOf(JsonNode node, String preference) {
+    public static String groupOf(NodeView node, String preference) {
         return new Constraint(preference, true, "").nodeValue(node);
     }
 
@@ -81,7 +72,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
             List<String> preferences) {
         Map<String, List<NodeView>> groups = new HashMap<>();
         for (NodeView node : nodes) {
-            String group = preferences.isEmpty() ? node.id() : groupOf(node.json(), preferences.getFirst());
+            String group = preferences.isEmpty() ? node.id() : groupOf(node, preferences.getFirst());
             groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
         }
         long maxCount = groups.values().stream()

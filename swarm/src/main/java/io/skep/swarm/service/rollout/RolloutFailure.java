@@ -91,7 +91,7 @@ public final class RolloutFailure {
     /** Swarm reports an unhealthy task as complete, with no error, if its program exits cleanly on SIGTERM. */
     private static boolean endedUnexpectedly(SwarmTask task) {
         boolean mustKeepRunning = !task.desiredState().equals("complete")
-                && task.restartCondition().equals("any");
+                && task.template().restartCondition().equals("any");
         return task.state().equals("failed") || (mustKeepRunning && task.isComplete());
     }
 }

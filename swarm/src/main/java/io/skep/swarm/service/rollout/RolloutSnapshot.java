@@ -43,9 +43,7 @@ record RolloutSnapshot(
         TreeMap<String, String> hostnames = new TreeMap<>();
         nodes.forEach(node -> hostnames.put(node.id(), node.displayName()));
         long desiredCount = spec.mode().isGlobal()
-                ? nodes.stream()
-                        .filter(Placement.of(service.spec())::isEligible)
-                        .count()
+                ? nodes.stream().filter(Placement.of(service)::isEligible).count()
                 // The spec has no count if another tool may scale the service during the rollout.
                 : spec.knownReplicas().or(service::replicas).orElseGet(service::totalCompletions);
 

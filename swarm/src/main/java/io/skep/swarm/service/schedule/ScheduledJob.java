@@ -4,7 +4,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.JobLabels;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
@@ -83,8 +82,7 @@ public record ScheduledJob(
 
     private static boolean isIdle(SwarmService service) {
         return service.mode().isGlobal()
-                ? ObservedValues.texts(service.spec().at("/TaskTemplate/Placement/Constraints"))
-                        .contains(JobLabels.IDLE)
+                ? service.template().constraints().contains(JobLabels.IDLE)
                 : service.totalCompletions() == 0;
     }
 

@@ -43,7 +43,7 @@ class ConstraintTest {
         "node.platform.arch==arm64, false",
     })
     void evaluates_constraints_like_the_scheduler(String text, boolean expected) {
-        assertThat(Constraint.parse(text).orElseThrow().mayMatch(EngineJson.parse(NODE)))
+        assertThat(Constraint.parse(text).orElseThrow().mayMatch(new NodeView((ObjectNode) EngineJson.parse(NODE))))
                 .isEqualTo(expected);
     }
 
