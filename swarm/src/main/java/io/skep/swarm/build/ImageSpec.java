@@ -15,7 +15,6 @@ import io.skep.swarm.build.context.BuildContext;
 import io.skep.swarm.build.context.FileNames;
 import io.skep.swarm.build.context.PreloadArchive;
 import io.skep.swarm.build.transfer.EngineLocation;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import java.io.IOException;
@@ -78,7 +77,7 @@ record ImageSpec(
     }
 
     Optional<Address> buildHost() {
-        return buildHostReference.map(host -> ObjectNames.resolveReference(Kinds.HOST, host));
+        return buildHostReference.map(host -> Address.parseReference(Kinds.HOST, host));
     }
 
     EngineLocation builder() {

@@ -36,6 +36,7 @@ import io.skep.swarm.build.transfer.EngineLocation;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.io.IOException;
@@ -350,12 +351,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     }
 
     /** Removes every build of an image from its builder and from the nodes. */
-    record RemoveImage(Address address, Entries spec) implements Step {
-        @Override
-        public Address target() {
-            return address;
-        }
-
+    record RemoveImage(Address address, Entries spec) implements ClusterStep {
         @Override
         public String title() {
             return "Remove image " + address.dashedName();

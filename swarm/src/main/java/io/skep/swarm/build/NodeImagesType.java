@@ -2,7 +2,6 @@ package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
@@ -35,6 +34,7 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.List;
@@ -228,13 +228,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     /** The platform that each image will have. An image leaves it in the refresh cache for the nodes to check. */
     record PlannedPlatforms(Map<Address, Platform> byImage) {
         static PlannedPlatforms of(ReadContext context) {
-            RefreshCache cache = context.cache();
-            synchronized (cache) {
-                PlannedPlatforms platforms = cache.get(PlannedPlatforms.class)
-                        .orElseGet(() -> new PlannedPlatforms(new ConcurrentHashMap<>()));
-                cache.put(platforms);
-                return platforms;
-            }
+            return context.cache()
+                    .computeIfAbsent(PlannedPlatforms.class, () -> new PlannedPlatforms(new ConcurrentHashMap<>()));
         }
     }
 
@@ -242,12 +237,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * Copies the images that a node is missing. A node also gets the earlier builds that a service still runs or would roll
      * back to, as far as an engine has them.
      */
-    record CopyImages(Address address, Entries spec) implements Step {
-        @Override
-        public Address target() {
-            return address.host();
-        }
-
+    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost {
         @Override
         public String title() {
             return "Copy images to " + address.label();
@@ -294,12 +284,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
     }
 
     /** Removes the topology's built images from a host that no longer runs any of them. */
-    record RemoveNodeImages(Address address) implements Step {
-        @Override
-        public Address target() {
-            return address.host();
-        }
-
+    record RemoveNodeImages(Address address) implements ClusterStep.OnHost {
         @Override
         public String title() {
             return "Remove images from " + address.label();

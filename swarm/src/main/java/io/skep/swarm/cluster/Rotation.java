@@ -1,6 +1,5 @@
 package io.skep.swarm.cluster;
 
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.SwarmView;
@@ -71,7 +70,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
 
     /** Changes the swarm's spec so that the swarm generates a new root certificate. */
     static void forceCaRotation(ObjectNode spec) {
-        ObjectNode config = DocumentWriter.getOrCreateObject(spec, "CAConfig");
+        ObjectNode config = spec.withObjectProperty("CAConfig");
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);
     }
 

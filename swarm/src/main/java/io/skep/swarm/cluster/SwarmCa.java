@@ -37,13 +37,13 @@ final class SwarmCa {
      */
     static void write(ObjectNode document, SwarmSpec spec) {
         if (spec.ca().isSet()) {
-            ObjectNode config = DocumentWriter.getOrCreateObject(document, "CAConfig");
+            ObjectNode config = document.withObjectProperty("CAConfig");
             spec.ca().certificate().ifPresent(pem -> config.put("SigningCACert", pem));
             spec.ca().key().ifPresent(pem -> config.put("SigningCAKey", pem));
         }
         List<Entries> externalCas = spec.rawExternalCa();
         if (!externalCas.isEmpty()) {
-            var list = DocumentWriter.getOrCreateObject(document, "CAConfig").putArray("ExternalCAs");
+            var list = document.withObjectProperty("CAConfig").putArray("ExternalCAs");
             externalCas.forEach(externalCa -> new DocumentWriter(externalCa, list.addObject())
                     .text("protocol", "Protocol")
                     .text("url", "URL")

@@ -7,7 +7,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.AdoptedResource;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.document.OwnerLabels;
@@ -69,7 +68,7 @@ public final class SwarmDocument {
      */
     static ObjectNode patch(ObjectNode current, Entries spec, Entries removals, Ownership ownership) {
         boolean initializing = current.isEmpty();
-        ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
+        ObjectNode labels = current.withObjectProperty("Labels");
         SwarmSpec settings = SwarmSpec.of(spec);
         Rotation due = Rotation.due(settings, labels);
         OwnerLabels.remove(labels, removals);
@@ -79,7 +78,7 @@ public final class SwarmDocument {
         Set<String> removedBlocks = new TreeSet<>(Values.textsOf(removals, REMOVED_BLOCKS_KEY));
         removedBlocks.removeIf(block -> !(spec.get(block) instanceof Value.Nothing));
         if (removedBlocks.contains("external_ca")) {
-            DocumentWriter.getOrCreateObject(current, "CAConfig").remove("ExternalCAs");
+            current.withObjectProperty("CAConfig").remove("ExternalCAs");
         }
         SwarmCa.write(current, settings);
         if (removedBlocks.contains("ca") || (due.rootCa() && !initializing)) {

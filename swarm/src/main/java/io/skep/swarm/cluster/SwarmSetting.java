@@ -88,7 +88,7 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
     static void write(ObjectNode document, Entries spec) {
         for (SwarmSetting setting : ALL) {
             if (Values.textOf(spec, setting.name()).isPresent()) {
-                setting.put(spec, DocumentWriter.getOrCreateObject(document, setting.section));
+                setting.put(spec, document.withObjectProperty(setting.section));
             }
         }
     }

@@ -11,7 +11,6 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.document.TaskTemplate;
@@ -178,15 +177,14 @@ final class VolumeGate {
             for (NodeView node : manager.nodes()) {
                 if (!node.id().equals(id) && keys.stream().anyMatch(node.labels()::has)) {
                     manager.updateNode(node.id(), spec -> {
-                        DocumentWriter.getOrCreateObject(spec, "Labels").remove(keys);
+                        spec.withObjectProperty("Labels").remove(keys);
                         return spec;
                     });
                 }
             }
             return host.isPresent()
                     && manager.updateNode(id, spec -> {
-                        keys.forEach(key ->
-                                DocumentWriter.getOrCreateObject(spec, "Labels").put(key, "true"));
+                        keys.forEach(key -> spec.withObjectProperty("Labels").put(key, "true"));
                         return spec;
                     });
         });

@@ -82,7 +82,7 @@ public final class DocumentWriter {
     public DocumentWriter block(String name, String field, Consumer<DocumentWriter> attributes) {
         Entries block = Values.entriesOf(spec, name);
         if (!block.entries().isEmpty()) {
-            attributes.accept(new DocumentWriter(block, getOrCreateObject(document, field)));
+            attributes.accept(new DocumentWriter(block, document.withObjectProperty(field)));
         }
         return this;
     }
@@ -107,20 +107,8 @@ public final class DocumentWriter {
     public static void putMap(ObjectNode document, String field, Map<String, String> texts) {
         if (texts.isEmpty()) {
             document.remove(field);
-            return;
+        } else {
+            texts.forEach(document.putObject(field)::put);
         }
-        ObjectNode map = EngineJson.object();
-        texts.forEach(map::put);
-        document.set(field, map);
-    }
-
-    /** Returns the object in a field, creating it if necessary. */
-    public static ObjectNode getOrCreateObject(ObjectNode document, String field) {
-        if (document.get(field) instanceof ObjectNode existing) {
-            return existing;
-        }
-        ObjectNode created = EngineJson.object();
-        document.set(field, created);
-        return created;
     }
 }

@@ -5,14 +5,20 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Converts durations between the topology's format ({@code 1m30s}) and the engine's (nanoseconds). */
 public final class Durations {
 
-    private static final Map<String, Long> UNITS = units();
+    private static final List<Map.Entry<String, Long>> UNITS = List.of(
+            Map.entry("h", 3_600_000_000_000L),
+            Map.entry("m", 60_000_000_000L),
+            Map.entry("s", 1_000_000_000L),
+            Map.entry("ms", 1_000_000L),
+            Map.entry("us", 1_000L),
+            Map.entry("ns", 1L));
 
     private Durations() {}
 
@@ -48,7 +54,7 @@ public final class Durations {
         }
         StringBuilder text = new StringBuilder();
         long remaining = nanos;
-        for (Map.Entry<String, Long> unit : UNITS.entrySet()) {
+        for (Map.Entry<String, Long> unit : UNITS) {
             long count = remaining / unit.getValue();
             if (count > 0) {
                 text.append(count).append(unit.getKey());
@@ -56,16 +62,5 @@ public final class Durations {
             }
         }
         return text.toString();
-    }
-
-    private static Map<String, Long> units() {
-        Map<String, Long> units = new LinkedHashMap<>();
-        units.put("h", 3_600_000_000_000L);
-        units.put("m", 60_000_000_000L);
-        units.put("s", 1_000_000_000L);
-        units.put("ms", 1_000_000L);
-        units.put("us", 1_000L);
-        units.put("ns", 1L);
-        return units;
     }
 }

@@ -2,7 +2,7 @@ package io.skep.swarm.document;
 
 import io.skep.plans.resource.Address;
 
-/** Converts between resource addresses and the names used in Docker. */
+/** Derives from resource addresses the names used in Docker. */
 public final class ObjectNames {
 
     private ObjectNames() {}
@@ -10,10 +10,5 @@ public final class ObjectNames {
     /** Returns the resource's name in Docker, such as {@code web}, or {@code web-a} for an instance. */
     public static String dockerName(Address address) {
         return address.dashedName().replaceAll("[^\\w.-]", "");
-    }
-
-    /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */
-    public static Address resolveReference(String kind, String text) {
-        return Address.parseReference(kind, text);
     }
 }

@@ -34,6 +34,12 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return find(manager, name).filter(service -> service.name().equals(name));
     }
 
+    /** Returns the service with exactly this name, which a step expects to exist. */
+    public static SwarmService require(EngineReader manager, String name) throws RemoteException, InterruptedException {
+        return named(manager, name)
+                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
+    }
+
     @Override
     public String id() {
         return json.path("ID").asString("");

@@ -23,7 +23,7 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth, 
     }
 
     byte[] toBytes(boolean keepAlive) {
-        byte[] bodyBytes = body.getBytes(StandardCharsets.UTF_8);
+
         StringBuilder head = new StringBuilder()
                 .append(method)
                 .append(' ')
@@ -39,13 +39,11 @@ record ApiRequest(String method, String target, String body, RegistryAuth auth, 
         if (archive.isPresent()) {
             head.append("Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n");
         } else if (!body.isEmpty() || method.equals("POST")) {
-            head.append("Content-Length: ").append(bodyBytes.length).append("\r\n");
+            head.append("Content-Length: ")
+                    .append(body.getBytes(StandardCharsets.UTF_8).length)
+                    .append("\r\n");
         }
-        byte[] headBytes = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
-        byte[] request = new byte[headBytes.length + bodyBytes.length];
-        System.arraycopy(headBytes, 0, request, 0, headBytes.length);
-        System.arraycopy(bodyBytes, 0, request, headBytes.length, bodyBytes.length);
-        return request;
+        return head.append("\r\n").append(body).toString().getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

@@ -23,14 +23,11 @@ public final class LineAssembler implements MultiplexedStream.FrameListener {
      */
     public LineAssembler(BiConsumer<MultiplexedStream.Channel, String> lines) {
         this.lines = lines;
-        for (MultiplexedStream.Channel channel : MultiplexedStream.Channel.values()) {
-            buffers.put(channel, new ByteArrayOutputStream());
-        }
     }
 
     @Override
     public void onFrame(MultiplexedStream.Channel channel, byte[] bytes) {
-        ByteArrayOutputStream line = bufferFor(channel);
+        ByteArrayOutputStream line = buffers.computeIfAbsent(channel, _ -> new ByteArrayOutputStream());
         for (byte nextByte : bytes) {
             if (nextByte == '\n') {
                 emit(channel, line);
@@ -52,10 +49,6 @@ public final class LineAssembler implements MultiplexedStream.FrameListener {
                 emit(channel, line);
             }
         });
-    }
-
-    private ByteArrayOutputStream bufferFor(MultiplexedStream.Channel channel) {
-        return buffers.getOrDefault(channel, new ByteArrayOutputStream());
     }
 
     private void emit(MultiplexedStream.Channel channel, ByteArrayOutputStream line) {

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -86,10 +87,7 @@ public final class MultiplexedStream {
     }
 
     private static int parseSize(byte[] header) throws ProtocolException {
-        long size = 0;
-        for (int index = HEADER_SIZE / 2; index < HEADER_SIZE; index++) {
-            size = (size << Byte.SIZE) | (header[index] & 0xff);
-        }
+        long size = Integer.toUnsignedLong(ByteBuffer.wrap(header).getInt(HEADER_SIZE / 2));
         if (size > MAX_FRAME_SIZE) {
             throw new ProtocolException("a frame of " + size + " bytes exceeds the size limit");
         }

@@ -4,7 +4,6 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.ApiPath;
@@ -78,7 +77,9 @@ public final class ServiceLogs {
         while (true) {
             Map<String, Instant> alreadyDelivered = Map.copyOf(lastDelivered);
             try {
-                EngineReader manager = findManager();
+                EngineReader manager = Managers.require(context)
+                        .orElseThrow(() -> new UserError("Cannot read service logs because the swarm does not exist."))
+                        .engine();
                 Optional<SwarmService> service = SwarmService.find(manager, request.service());
                 if (service.isEmpty()) {
                     handleMissingService(firstAttempt);
@@ -106,15 +107,6 @@ public final class ServiceLogs {
             firstAttempt = false;
             clock.pause(RETRY_DELAY);
         }
-    }
-
-    private EngineReader findManager() throws RemoteException, InterruptedException {
-        return switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() ->
-                throw new UserError("Cannot read service logs because the swarm does not exist.");
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-            case Managers.SearchResult.Reached reached -> reached.engine();
-        };
     }
 
     private void handleMissingService(boolean firstAttempt) {
@@ -194,8 +186,7 @@ public final class ServiceLogs {
     }
 
     private static String describeNode(String id, ReadContext context) {
-        return context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream()
-                .findFirst()
+        return NodeOutputs.nodeWithId(context, id)
                 .map(node -> "host " + node.label())
                 .orElse("node " + id);
     }

@@ -44,6 +44,11 @@ public record NodeOutputs(
         return nodes;
     }
 
+    /** Returns the node in the state that has this ID. */
+    public static Optional<Address> nodeWithId(ReadContext context, String id) {
+        return context.findByOutput(Kinds.NODE, NODE_ID, id).stream().findFirst();
+    }
+
     /** Returns the nodes that are managers in the state. */
     public static List<Address> storedManagers(ReadContext context) {
         return List.copyOf(context.findByOutput(Kinds.NODE, "role", NodeSpec.MANAGER));

@@ -73,7 +73,7 @@ record ConfigNetworkSpec(@Named("hosts") List<String> hostReferences, Optional<S
 
     List<Address> hosts() {
         return hostReferences.stream()
-                .map(text -> ObjectNames.resolveReference(Kinds.HOST, text))
+                .map(text -> Address.parseReference(Kinds.HOST, text))
                 .toList();
     }
 }

@@ -35,7 +35,7 @@ public final class ConfigNetworks {
         new DocumentWriter(spec, document).bool("ipv6", "EnableIPv6");
         AddressPool.writeIpam(spec, document);
         new DocumentWriter(spec, document).map("options", "Options");
-        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
+        OwnerLabels.write(document.withObjectProperty("Labels"), ownership, address, spec);
         return document;
     }
 

@@ -33,7 +33,7 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String currentId = ObjectOutputs.storedId(context, address)

@@ -69,7 +69,7 @@ final class NetworkDocument {
             options.put(ENCRYPTED, "");
         }
         DocumentWriter.putMap(document, "Options", options);
-        OwnerLabels.write(DocumentWriter.getOrCreateObject(document, "Labels"), ownership, address, spec);
+        OwnerLabels.write(document.withObjectProperty("Labels"), ownership, address, spec);
         return document;
     }
 

@@ -56,7 +56,7 @@ final class NetworkRemover {
     private static Entries remove(
             ApplyContext context, Address address, Predicate<String> shouldRemove, Duration timeout)
             throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String name = ObjectNames.dockerName(address);

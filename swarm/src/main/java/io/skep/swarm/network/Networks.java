@@ -110,7 +110,7 @@ public final class Networks {
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
         for (String reference : references) {
-            Address address = ObjectNames.resolveReference(Kinds.NETWORK, reference);
+            Address address = Address.parseReference(Kinds.NETWORK, reference);
 
             ids.put(
                     reference,
@@ -130,7 +130,7 @@ public final class Networks {
     public static Set<String> deposedIds(ReadContext context, List<String> references) {
         Set<String> ids = new HashSet<>();
         references.forEach(reference ->
-                ids.addAll(ObjectOutputs.deposedIds(context, ObjectNames.resolveReference(Kinds.NETWORK, reference))));
+                ids.addAll(ObjectOutputs.deposedIds(context, Address.parseReference(Kinds.NETWORK, reference))));
         return ids;
     }
 
@@ -147,7 +147,7 @@ public final class Networks {
             referencesById.put(network.id(), network.name());
         }
         for (String reference : references) {
-            Address address = ObjectNames.resolveReference(Kinds.NETWORK, reference);
+            Address address = Address.parseReference(Kinds.NETWORK, reference);
             Optional<String> currentId = ObjectOutputs.storedId(context, address);
             boolean moved = currentId.isEmpty() || attached.contains(currentId.get());
             ObjectOutputs.deposedIds(context, address)

@@ -19,7 +19,7 @@ public record RestoreIngress(Address address) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         return Managers.execute(context, manager -> {

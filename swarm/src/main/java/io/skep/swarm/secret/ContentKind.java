@@ -73,7 +73,7 @@ public enum ContentKind {
      */
     public Entries resolve(EngineReader manager, ReadContext context, String reference)
             throws RemoteException, InterruptedException {
-        Address address = ObjectNames.resolveReference(keyword, reference);
+        Address address = Address.parseReference(keyword, reference);
         if (ObjectOutputs.storedId(context, address).isPresent()) {
             return context.outputs(address);
         }
@@ -87,7 +87,7 @@ public enum ContentKind {
      * replacement has been created, those of the deposed objects.
      */
     public List<String> acceptableIds(ReadContext context, String reference) {
-        Address address = ObjectNames.resolveReference(keyword, reference);
+        Address address = Address.parseReference(keyword, reference);
         return ObjectOutputs.storedId(context, address)
                 .map(List::of)
                 .orElseGet(() -> ObjectOutputs.deposedIds(context, address));

@@ -16,7 +16,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.OwnerLabels;
@@ -179,7 +178,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
                         .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
                 String id = object.id();
                 manager.updateSpec(kind.objectPath(id), kind.updatePath(id), document -> {
-                    ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
+                    ObjectNode labels = document.withObjectProperty("Labels");
                     OwnerLabels.remove(labels, removedLabels);
                     OwnerLabels.write(labels, context.ownership(), address, desired);
                     return document;

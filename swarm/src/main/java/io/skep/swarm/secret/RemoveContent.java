@@ -35,7 +35,7 @@ public record RemoveContent(Address address) implements ObjectStep {
     /** Removes every version of a secret or config except the one with the ID to keep. */
     static Entries removeVersions(ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         return context.retry(

@@ -57,12 +57,9 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
      */
     public static RebalanceOperation of(ReadContext context, State state, Collection<String> requested)
             throws RemoteException, InterruptedException {
-        EngineReader manager = switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() ->
-                throw new UserError("There is nothing to rebalance because the swarm does not exist.");
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-            case Managers.SearchResult.Reached reached -> reached.engine();
-        };
+        EngineReader manager = Managers.require(context)
+                .orElseThrow(() -> new UserError("There is nothing to rebalance because the swarm does not exist."))
+                .engine();
         List<NodeView> nodes = manager.nodes();
         List<SwarmTask> tasks = SwarmTask.list(manager);
         Map<String, SwarmService> services = new HashMap<>();

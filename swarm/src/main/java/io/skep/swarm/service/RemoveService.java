@@ -35,7 +35,7 @@ public record RemoveService(Address address) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         Optional<String> id = Managers.execute(context, manager -> remove(manager, context));

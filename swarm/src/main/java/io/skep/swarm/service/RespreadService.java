@@ -55,11 +55,7 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
     }
 
     private SwarmService readService(ApplyContext context) throws RemoteException, InterruptedException {
-        return Managers.execute(
-                context,
-                manager -> SwarmService.named(manager, dockerName())
-                        .orElseThrow(
-                                () -> new RemoteException("Service " + dockerName() + " no longer exists", false)));
+        return Managers.execute(context, manager -> SwarmService.require(manager, dockerName()));
     }
 
     private TaskSpread readSpread(ApplyContext context) throws RemoteException, InterruptedException {

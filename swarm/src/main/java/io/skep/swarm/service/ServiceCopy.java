@@ -8,7 +8,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.network.NetworkType;
@@ -58,7 +57,7 @@ record ServiceCopy(CopyContext copy) {
         for (ContentKind kind : ContentKind.values()) {
             service.files(kind).stream()
                     .filter(file -> !file.source().isEmpty())
-                    .forEach(file -> used.add(ObjectNames.resolveReference(kind.keyword(), file.source())));
+                    .forEach(file -> used.add(Address.parseReference(kind.keyword(), file.source())));
         }
         return used.stream()
                 .map(address -> new Resource(
@@ -137,7 +136,7 @@ record ServiceCopy(CopyContext copy) {
 
     private static boolean isPredefined(Value reference) {
         return reference instanceof Value.Text(String text)
-                && NetworkType.isPredefined(ObjectNames.resolveReference(Kinds.NETWORK, text));
+                && NetworkType.isPredefined(Address.parseReference(Kinds.NETWORK, text));
     }
 
     private Entries withoutOutsideMounts(Entries real) {

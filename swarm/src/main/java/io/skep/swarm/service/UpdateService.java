@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ApiVersionCheck;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.document.SwarmService;
@@ -52,9 +51,7 @@ public record UpdateService(
 
     static Entries update(EngineApi manager, ApplyContext context, Address address, Entries desired, Entries removed)
             throws RemoteException, InterruptedException {
-        String name = ObjectNames.dockerName(address);
-        SwarmService service = SwarmService.named(manager, name)
-                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
+        SwarmService service = SwarmService.require(manager, ObjectNames.dockerName(address));
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         String id = service.id();
@@ -93,7 +90,7 @@ public record UpdateService(
 
     /** Modifies a spec so that the swarm replaces all tasks, as {@code docker service update --force} does. */
     public static ObjectNode forceUpdate(ObjectNode spec) {
-        ObjectNode task = DocumentWriter.getOrCreateObject(spec, "TaskTemplate");
+        ObjectNode task = spec.withObjectProperty("TaskTemplate");
         task.put("ForceUpdate", task.path("ForceUpdate").asLong(0) + 1);
         return spec;
     }

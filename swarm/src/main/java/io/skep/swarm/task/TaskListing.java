@@ -34,11 +34,10 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
 
     /** Reads the tasks from any manager, or returns empty if there is no swarm. Fails if no manager responds. */
     public static Optional<TaskListing> read(ReadContext context) throws RemoteException, InterruptedException {
-        return switch (Managers.find(context)) {
-            case Managers.SearchResult.NoSwarm() -> Optional.empty();
-            case Managers.SearchResult.Unavailable unavailable -> throw unavailable.error();
-            case Managers.SearchResult.Reached reached -> Optional.of(read(context, reached.engine()));
-        };
+        Optional<Managers.SearchResult.Reached> manager = Managers.require(context);
+        return manager.isEmpty()
+                ? Optional.empty()
+                : Optional.of(read(context, manager.get().engine()));
     }
 
     /** Reads the tasks from the given manager. */

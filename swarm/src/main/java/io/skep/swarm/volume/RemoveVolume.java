@@ -27,7 +27,7 @@ public record RemoveVolume(Address address) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        if (Managers.find(context) instanceof Managers.SearchResult.NoSwarm) {
+        if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String name = dockerName();

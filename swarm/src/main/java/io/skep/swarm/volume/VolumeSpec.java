@@ -175,8 +175,8 @@ public record VolumeSpec(
 
     private static void writeTopologies(List<Segments> topologies, ObjectNode cluster, String field) {
         for (Segments topology : topologies) {
-            ArrayNode list = DocumentWriter.getOrCreateObject(cluster, "AccessibilityRequirements")
-                    .withArray(field);
+            ArrayNode list =
+                    cluster.withObjectProperty("AccessibilityRequirements").withArray(field);
             DocumentWriter.putMap(list.addObject(), "Segments", topology.segments());
         }
     }

@@ -46,9 +46,8 @@ class DocumentTest {
         assertThat(ObjectNames.dockerName(Address.ofKey("service", "web", "eu")))
                 .isEqualTo("web-eu");
         assertThat(ObjectNames.dockerName(Address.ofIndex("service", "web", 2))).isEqualTo("web-2");
-        assertThat(ObjectNames.resolveReference("network", "net[\"a\"]"))
-                .isEqualTo(Address.ofKey("network", "net", "a"));
-        assertThat(ObjectNames.resolveReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
+        assertThat(Address.parseReference("network", "net[\"a\"]")).isEqualTo(Address.ofKey("network", "net", "a"));
+        assertThat(Address.parseReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }
 
     @Test

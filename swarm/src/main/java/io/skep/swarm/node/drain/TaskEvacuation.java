@@ -112,7 +112,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
         String message = address.label() + " was not drained: service " + service.name()
                 + " starts new tasks first, but no other node can run an extra task"
                 + service.schedulingError().map(reason -> " (" + reason + ")").orElse("")
-                + drainReason.capacityAdvice();
+                + drainReason.capacityAdvice;
         return switch (drainReason) {
             case ENGINE -> new RemoteException(message, false);
             case DRAIN -> new ConvergenceException(message, REFUSED);
@@ -131,22 +131,15 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                 ". Fix the problem, or run `skep activate` to put the node back in service",
                 ". Add capacity for an extra task, or run `skep drain` with -surge=none to stop the node's tasks first");
 
+        /** Appended to a message when tasks do not start on other nodes. */
         private final String timeoutAdvice;
+
+        /** Appended to a message when no node can run an extra task. */
         private final String capacityAdvice;
 
         DrainReason(String timeoutAdvice, String capacityAdvice) {
             this.timeoutAdvice = timeoutAdvice;
             this.capacityAdvice = capacityAdvice;
-        }
-
-        /** Returns the advice to append to a message when tasks do not start on other nodes. */
-        public String timeoutAdvice() {
-            return timeoutAdvice;
-        }
-
-        /** Returns the advice to append to a message when no node can run an extra task. */
-        public String capacityAdvice() {
-            return capacityAdvice;
         }
     }
 
@@ -260,7 +253,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                         pending -> pending.isEmpty() || isGracePeriodOver(),
                         ReplicaWaiter::describe);
             } catch (RemoteException e) {
-                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice(), false, e) : e;
+                throw e.retryable() ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, false, e) : e;
             }
         }
 

@@ -52,7 +52,7 @@ public record ApplyNodeSettings(
 
     private ObjectNode patch(ObjectNode current, Entries desired) {
         NodeSpec settings = NodeSpec.of(desired);
-        ObjectNode labels = DocumentWriter.getOrCreateObject(current, "Labels");
+        ObjectNode labels = current.withObjectProperty("Labels");
         OwnerLabels.remove(labels, removedLabels);
         settings.labels().forEach(labels::put);
         if (settings.exclusive()) {

@@ -3,8 +3,6 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.HostEngines;
@@ -13,7 +11,6 @@ import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeOutputs;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -44,24 +41,15 @@ public record StaleAddress(Address node, String advertised, String port, String 
     static List<StaleAddress> findAll(ApplyContext context) throws RemoteException, InterruptedException {
         List<StaleAddress> found = new ArrayList<>();
         for (NodeView entry : Managers.execute(context, EngineApi::managerNodes)) {
-            if (!host(entry.raftAddress()).equals(entry.address())) {
-                checkManager(context, entry).ifPresent(found::add);
+            Optional<Address> node = NodeOutputs.nodeWithId(context, entry.id());
+            if (node.isPresent() && !host(entry.raftAddress()).equals(entry.address())) {
+                Membership membership = Membership.of(HostEngines.reader(context, node.get()));
+                detect(entry, membership)
+                        .ifPresent(advertised -> found.add(new StaleAddress(
+                                node.get(), advertised, port(entry.raftAddress()), membership.address())));
             }
         }
         return found;
-    }
-
-    private static Optional<StaleAddress> checkManager(ApplyContext context, NodeView entry)
-            throws RemoteException, InterruptedException {
-        for (Map.Entry<Address, Entries> node : context.outputs(Kinds.NODE).entrySet()) {
-            if (NodeOutputs.of(node.getValue()).hasId(entry.id())) {
-                Membership membership = Membership.of(HostEngines.reader(context, node.getKey()));
-                return detect(entry, membership)
-                        .map(advertised -> new StaleAddress(
-                                node.getKey(), advertised, port(entry.raftAddress()), membership.address()));
-            }
-        }
-        return Optional.empty();
     }
 
     private static String host(String address) {

@@ -49,7 +49,7 @@ public final class NodeAttributes {
             owner.putNull("Labels");
             return;
         }
-        ObjectNode labels = owner.path("Labels") instanceof ObjectNode existing ? existing : owner.putObject("Labels");
+        ObjectNode labels = owner.withObjectProperty("Labels");
         OwnerLabels.remove(labels, OwnerLabels.removedLabels(differences));
         if (desired instanceof Entries(var entries)) {
             entries.keySet()

@@ -6,7 +6,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -165,16 +164,10 @@ final class ConnectivityCheck {
 
     private static SortedSet<Address> hostsOf(ApplyContext context, RolloutSnapshot snapshot) {
         TreeSet<Address> hosts = new TreeSet<>();
-        snapshot.runningTasks().forEach(task -> hostOf(context, task.nodeId()).ifPresent(hosts::add));
+        snapshot.runningTasks()
+                .forEach(task ->
+                        NodeOutputs.nodeWithId(context, task.nodeId()).ifPresent(node -> hosts.add(node.host())));
         return hosts;
-    }
-
-    /** Returns the host of the node with the given ID, or empty if the node is not in the state. */
-    static Optional<Address> hostOf(ApplyContext context, String nodeId) {
-        return context.outputs(Kinds.NODE).entrySet().stream()
-                .filter(node -> NodeOutputs.of(node.getValue()).hasId(nodeId))
-                .map(node -> node.getKey().host())
-                .findFirst();
     }
 
     private static String formatPublishedPort(Port port) {

@@ -5,7 +5,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
@@ -96,7 +95,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         Optional<Address> node = snapshot.tasks().stream()
                 .filter(task ->
                         !LocalVolumeSpec.declaredIn(desired).isEmpty() && (task.isRunning() || task.isComplete()))
-                .flatMap(task -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, task.nodeId()).stream())
+                .flatMap(task -> NodeOutputs.nodeWithId(context, task.nodeId()).stream())
                 .findFirst();
         if (node.isEmpty()) {
             return;
@@ -121,26 +120,17 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
 
     private RolloutSnapshot readSnapshot(ApplyContext context, ServiceSpec desired)
             throws RemoteException, InterruptedException {
+        String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
         POLLS.acquire();
         try {
-            return readFromManager(context, desired);
+            return Managers.execute(context, manager -> {
+                SwarmService service = SwarmService.named(manager, dockerName())
+                        .orElseThrow(() -> new RemoteException(removed, false));
+                return RolloutSnapshot.of(manager, service, desired);
+            });
         } finally {
             POLLS.release();
         }
-    }
-
-    private RolloutSnapshot readFromManager(ApplyContext context, ServiceSpec desired)
-            throws RemoteException, InterruptedException {
-        return Managers.execute(
-                context,
-                manager -> RolloutSnapshot.of(
-                        manager,
-                        SwarmService.named(manager, dockerName())
-                                .orElseThrow(() -> new RemoteException(
-                                        "Service " + dockerName()
-                                                + " was removed while skep was waiting for it to converge",
-                                        false)),
-                        desired));
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.SwarmTask;
+import io.skep.swarm.manager.NodeOutputs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,8 @@ final class DnsProbe {
     /** Queries the service name, retrying until the timeout, and reports the result. */
     static void check(ApplyContext context, String name, RolloutSnapshot snapshot) throws InterruptedException {
         for (SwarmTask task : snapshot.runningTasks()) {
-            Optional<Address> host = ConnectivityCheck.hostOf(context, task.nodeId());
+            Optional<Address> host =
+                    NodeOutputs.nodeWithId(context, task.nodeId()).map(Address::host);
             if (host.isPresent() && task.pid() > 0) {
                 context.progress(probe(context, name, task.pid(), host.get()));
                 return;

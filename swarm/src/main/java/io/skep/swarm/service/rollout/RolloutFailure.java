@@ -51,34 +51,33 @@ public final class RolloutFailure {
     }
 
     /** Returns the newest task that passes the test. After a rollback, a task that failed no longer has the current spec. */
-    private static Optional<SwarmTask> lastTask(EngineReader manager, SwarmService service, Predicate<SwarmTask> test)
+    private static Optional<SwarmTask> lastTask(
+            EngineReader manager, Optional<SwarmService> service, Predicate<SwarmTask> test)
             throws RemoteException, InterruptedException {
-        return SwarmTask.ofService(manager, service.id()).stream()
-                .filter(test)
-                .max(Comparator.comparingLong(SwarmTask::version));
+        List<SwarmTask> tasks = service.isEmpty()
+                ? List.of()
+                : SwarmTask.ofService(manager, service.get().id());
+        return tasks.stream().filter(test).max(Comparator.comparingLong(SwarmTask::version));
     }
 
     private static Optional<String> lastTaskError(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
-        Optional<SwarmService> service = SwarmService.named(manager, name);
-        return service.isEmpty()
-                ? Optional.empty()
-                : lastTask(manager, service.get(), task -> taskError(task).isPresent())
-                        .flatMap(RolloutFailure::taskError);
+        return lastTask(
+                        manager,
+                        SwarmService.named(manager, name),
+                        task -> taskError(task).isPresent())
+                .flatMap(RolloutFailure::taskError);
     }
 
     private static List<String> lastFailedTaskOutput(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
         Optional<SwarmService> service = SwarmService.named(manager, name);
-        if (service.isEmpty()) {
-            return List.of();
-        }
-        Optional<SwarmTask> failed = lastTask(manager, service.get(), RolloutFailure::endedUnexpectedly);
+        Optional<SwarmTask> failed = lastTask(manager, service, RolloutFailure::endedUnexpectedly);
         if (failed.isEmpty()) {
             return List.of();
         }
         List<String> lines =
-                TaskOutput.tail(manager, service.get(), failed.get().id());
+                TaskOutput.tail(manager, service.orElseThrow(), failed.get().id());
         List<String> output = new ArrayList<>();
         if (failed.get().isComplete()) {
             output.add("note: a task of " + name + " " + CLEAN_EXIT);

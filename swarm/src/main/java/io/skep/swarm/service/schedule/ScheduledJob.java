@@ -3,7 +3,6 @@ package io.skep.swarm.service.schedule;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.JobLabels;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.engineapi.EngineReader;
@@ -126,7 +125,7 @@ public record ScheduledJob(
             Instant time = startOf(current.labels());
             Result result = last.filter(ended -> ended.time().equals(time))
                     .orElse(new Result(time, false, "an update of the service stopped it"));
-            DocumentWriter.getOrCreateObject(spec, "Labels").put(JobLabels.RESULT, result.toLabel());
+            spec.withObjectProperty("Labels").put(JobLabels.RESULT, result.toLabel());
         }
     }
 }

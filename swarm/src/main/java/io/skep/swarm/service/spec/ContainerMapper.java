@@ -87,7 +87,7 @@ final class ContainerMapper {
             command.addFirst("CMD");
         }
         new DocumentWriter(spec, container).block("health", "Healthcheck", health -> {
-            DocumentWriter.putList(DocumentWriter.getOrCreateObject(container, "Healthcheck"), "Test", command);
+            DocumentWriter.putList(container.withObjectProperty("Healthcheck"), "Test", command);
             health.nanos("interval", "Interval")
                     .nanos("timeout", "Timeout")
                     .number("retries", "Retries")

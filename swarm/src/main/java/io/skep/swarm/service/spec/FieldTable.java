@@ -4,7 +4,6 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.DocumentWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,7 +42,7 @@ record FieldTable(List<MappedField> rows) {
             boolean isSet = !(block.get(name) instanceof Value.Nothing);
             boolean isDefault = block.get(name).equals(field.attribute().defaultValue());
             if (isSet && !(isDefault && document.at(field.parentPointer()).isMissingNode())) {
-                field.codec().write(block, name, getOrCreateObject(document, field.parentPointer()), field.key());
+                field.codec().write(block, name, document.withObject(field.parentPointer()), field.key());
             }
         }
     }
@@ -111,13 +110,5 @@ record FieldTable(List<MappedField> rows) {
         }
         String block = path.substring(0, dot);
         return spec.with(block, withValueAt(Values.entriesOf(spec, block), path.substring(dot + 1), value));
-    }
-
-    private static ObjectNode getOrCreateObject(ObjectNode document, String pointer) {
-        ObjectNode current = document;
-        for (String segment : pointer.split("/", -1)) {
-            current = segment.isEmpty() ? current : DocumentWriter.getOrCreateObject(current, segment);
-        }
-        return current;
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
@@ -7,7 +8,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.document.ObservedValues;
 import io.skep.swarm.engineapi.EngineJson;
@@ -55,7 +55,7 @@ final class FileMapper {
         ContentFile file = ContentFile.of(block);
         String name = file.source().isEmpty()
                 ? ""
-                : ObjectNames.resolveReference(kind.keyword(), file.source()).name();
+                : Address.parseReference(kind.keyword(), file.source()).name();
         return block.with("target", Values.text(file.target().orElse(kind == ContentKind.SECRET ? name : "/" + name)))
                 .with("mode", Values.text(formatOctal(Integer.parseInt(file.mode(), 8))));
     }
@@ -153,8 +153,8 @@ final class FileMapper {
                 .config()
                 .map(source -> ObjectOutputs.of(configs.getOrDefault(source, Entries.NONE)));
         if (desired.isPresent()) {
-            DocumentWriter.getOrCreateObject(
-                            DocumentWriter.getOrCreateObject(container, "Privileges"), "CredentialSpec")
+            container
+                    .withObject("/Privileges/CredentialSpec")
                     .put("Config", desired.get().id().orElse(""));
         }
         String configId = credentialConfigId(container);

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -110,7 +111,7 @@ final class NetworkMapper {
     private static String referenceFor(String name, ServiceSpec spec) {
         return spec.networkReferences().stream()
                 .filter(candidate -> candidate.equals(name)
-                        || ObjectNames.dockerName(ObjectNames.resolveReference(Kinds.NETWORK, candidate))
+                        || ObjectNames.dockerName(Address.parseReference(Kinds.NETWORK, candidate))
                                 .equals(name))
                 .findFirst()
                 .orElse(name);

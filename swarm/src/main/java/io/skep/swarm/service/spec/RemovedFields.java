@@ -4,7 +4,6 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -43,6 +42,6 @@ public final class RemovedFields {
                 object.remove(pointer.substring(lastSlash + 1));
             }
         }
-        OwnerLabels.remove(DocumentWriter.getOrCreateObject(document, "Labels"), removed);
+        OwnerLabels.remove(document.withObjectProperty("Labels"), removed);
     }
 }

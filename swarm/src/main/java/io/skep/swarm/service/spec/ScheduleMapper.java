@@ -4,7 +4,6 @@ import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.JobLabels;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.ObservedValues;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +19,7 @@ final class ScheduleMapper {
     /** Makes a document idle if the spec has a schedule, and an ordinary service otherwise. Call this after all other writers. */
     static void write(ObjectNode document, Entries values) {
         ServiceSpec spec = ServiceSpec.of(values);
-        ObjectNode labels = DocumentWriter.getOrCreateObject(document, "Labels");
+        ObjectNode labels = document.withObjectProperty("Labels");
         removeConstraint(document);
         if (spec.schedule().isEmpty()) {
             labels.remove(List.of(

@@ -61,16 +61,16 @@ public final class ServiceDocument {
     public static ObjectNode patch(
             ObjectNode current, Address address, Entries spec, ServiceReferences references, Ownership ownership) {
         current.put("Name", ObjectNames.dockerName(address));
-        OwnerLabels.write(DocumentWriter.getOrCreateObject(current, "Labels"), ownership, address, spec);
-        ObjectNode task = DocumentWriter.getOrCreateObject(current, "TaskTemplate");
-        ObjectNode container = DocumentWriter.getOrCreateObject(task, "ContainerSpec");
+        OwnerLabels.write(current.withObjectProperty("Labels"), ownership, address, spec);
+        ObjectNode task = current.withObjectProperty("TaskTemplate");
+        ObjectNode container = task.withObjectProperty("ContainerSpec");
         ContainerMapper.write(container, spec);
         FileMapper.writeCredentialSpec(
                 container, ServiceSpec.of(spec), references.contents().getOrDefault(ContentKind.CONFIG, Map.of()));
         FileMapper.write(container, spec, references.contents());
         writeRestartAndLog(task, spec);
         NetworkMapper.write(task, spec, references.networks(), references.deposedNetworks());
-        writeMode(DocumentWriter.getOrCreateObject(current, "Mode"), spec);
+        writeMode(current.withObjectProperty("Mode"), spec);
         ServiceSchema.FIELDS.write(current, spec);
         writeRollout(current, spec, "update", "UpdateConfig");
         writeRollout(current, spec, "rollback", "RollbackConfig");
@@ -138,15 +138,14 @@ public final class ServiceDocument {
 
     private static void writeMode(ObjectNode mode, Entries spec) {
         switch (ServiceSpec.of(spec).mode()) {
-            case GLOBAL -> DocumentWriter.getOrCreateObject(mode, "Global");
-            case GLOBAL_JOB -> DocumentWriter.getOrCreateObject(mode, "GlobalJob");
+            case GLOBAL -> mode.withObjectProperty("Global");
+            case GLOBAL_JOB -> mode.withObjectProperty("GlobalJob");
             case REPLICATED_JOB ->
-                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "ReplicatedJob"))
+                new DocumentWriter(spec, mode.withObjectProperty("ReplicatedJob"))
                         .number("replicas", "TotalCompletions")
                         .number("max_concurrent", "MaxConcurrent");
             case REPLICATED ->
-                new DocumentWriter(spec, DocumentWriter.getOrCreateObject(mode, "Replicated"))
-                        .number("replicas", "Replicas");
+                new DocumentWriter(spec, mode.withObjectProperty("Replicated")).number("replicas", "Replicas");
         }
     }
 
@@ -235,7 +234,7 @@ public final class ServiceDocument {
     }
 
     private static void writeEndpoint(ObjectNode service, Entries spec) {
-        ObjectNode endpoint = DocumentWriter.getOrCreateObject(service, "EndpointSpec");
+        ObjectNode endpoint = service.withObjectProperty("EndpointSpec");
         new DocumentWriter(spec, endpoint).text("endpoint_mode", "Mode");
         if (!spec.entries().containsKey("port")) {
             return;

@@ -8,7 +8,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.ServiceMode;
 import io.skep.swarm.secret.ContentKind;
 import java.time.Duration;
@@ -215,7 +214,7 @@ public record ServiceSpec(
     /** Returns the networks that the service refers to. */
     public List<Address> networks() {
         return networkReferences().stream()
-                .map(reference -> ObjectNames.resolveReference(Kinds.NETWORK, reference))
+                .map(reference -> Address.parseReference(Kinds.NETWORK, reference))
                 .toList();
     }
 
@@ -246,8 +245,7 @@ public record ServiceSpec(
     public SortedSet<Address> contents() {
         SortedSet<Address> contents = new TreeSet<>();
         for (ContentKind kind : ContentKind.values()) {
-            contentReferences(kind)
-                    .forEach(source -> contents.add(ObjectNames.resolveReference(kind.keyword(), source)));
+            contentReferences(kind).forEach(source -> contents.add(Address.parseReference(kind.keyword(), source)));
         }
         return contents;
     }

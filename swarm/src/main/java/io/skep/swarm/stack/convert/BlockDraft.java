@@ -27,7 +27,6 @@ final class BlockDraft {
     private final String path;
     private final SourceRange location;
     private final StackModel stack;
-    private final UnsupportedKeys unsupportedKeys;
     private final Map<String, Value> values = new TreeMap<>();
     private final Map<String, List<BlockDraft>> blocks = new TreeMap<>();
 
@@ -42,21 +41,20 @@ final class BlockDraft {
         this.path = path;
         this.location = location;
         this.stack = stack;
-        this.unsupportedKeys = stack.unsupportedKeys();
     }
 
     /** Sets an attribute to the value of a Compose key. */
     BlockDraft put(String name, Value value, String key, SourceRange keyLocation) {
         Optional<Attribute> attribute = schema.attribute(name);
         if (attribute.isEmpty()) {
-            unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
+            stack.unsupportedKeys().report(path + "." + key, NOT_SUPPORTED, keyLocation);
         } else {
             AttributeConversion.convert(
                             stack.variables().marks().restore(value),
                             attribute.get().type(),
                             path + "." + key,
                             keyLocation,
-                            unsupportedKeys.diagnostics())
+                            stack.diagnostics())
                     .ifPresent(converted -> values.put(name, converted));
         }
         return this;
@@ -80,7 +78,7 @@ final class BlockDraft {
     Optional<BlockDraft> block(String name, String key, SourceRange keyLocation) {
         Optional<Nested> nested = schema.block(name);
         if (nested.isEmpty()) {
-            unsupportedKeys.report(path + "." + key, NOT_SUPPORTED, keyLocation);
+            stack.unsupportedKeys().report(path + "." + key, NOT_SUPPORTED, keyLocation);
             return Optional.empty();
         }
         List<BlockDraft> drafts = blocks.computeIfAbsent(name, _ -> new ArrayList<>());
@@ -107,8 +105,7 @@ final class BlockDraft {
         TreeMap<String, Value> result = new TreeMap<>(values);
         for (Attribute attribute : schema.attributes()) {
             if (attribute.required() && !result.containsKey(attribute.name())) {
-                unsupportedKeys
-                        .diagnostics()
+                stack.diagnostics()
                         .error(
                                 "Missing key",
                                 "\"" + path + "\" is missing a required setting: " + attribute.description(),

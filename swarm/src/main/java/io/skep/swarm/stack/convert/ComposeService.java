@@ -4,8 +4,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
+import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.Map;
 
 /**
  * A Compose service that is being converted to a {@code service} block.
@@ -63,17 +65,22 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
         stack.unsupportedKeys().report(path(key), reason, location);
     }
 
+    /** Reports those keys of the mapping under a key that have a reason. */
+    void reportUnsupported(String key, Mapping mapping, Map<String, String> reasonsByKey) {
+        stack.unsupportedKeys().report(path(key), mapping, reasonsByKey);
+    }
+
+    DeployDifferences differences() {
+        return stack.reader().differences();
+    }
+
     /** Reports an invalid key as an error. */
     void reportError(String key, String reason, SourceRange location) {
-        stack.unsupportedKeys()
-                .diagnostics()
-                .error("Invalid Compose file", "\"" + path(key) + "\": " + reason, location);
+        stack.diagnostics().error("Invalid Compose file", "\"" + path(key) + "\": " + reason, location);
     }
 
     /** Warns about a key that is applied, but probably not as intended. */
     void warn(String summary, String key, String reason, SourceRange location) {
-        stack.unsupportedKeys()
-                .diagnostics()
-                .add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
+        stack.diagnostics().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + reason, location));
     }
 }

@@ -65,9 +65,7 @@ final class ContainerConverter {
         Optional<List<String>> args = ShellWords.split(command);
         Optional<List<String>> withComments = ShellWords.splitWithComments(command);
         if (args.isPresent() && !args.equals(withComments)) {
-            service.stack()
-                    .reader()
-                    .differences()
+            service.differences()
                     .warn(
                             "skep keeps a word that starts with \"#\", as docker compose does, while docker stack deploy drops the"
                                     + " rest of the line. Quote the word, or remove the comment.",

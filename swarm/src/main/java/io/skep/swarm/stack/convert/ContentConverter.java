@@ -109,8 +109,6 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
     }
 
     private void reportError(String detail, SourceRange errorLocation) {
-        stack.unsupportedKeys()
-                .diagnostics()
-                .error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
+        stack.diagnostics().error("Invalid " + kind.keyword(), "\"" + path + "\" " + detail, errorLocation);
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * Converts {@code depends_on} to the order in which an apply changes a stack's services. A service waits for a job that
  * must complete and for a service that must be healthy. A job has few attempts, so it waits for all that it names.
  */
-final class DependsOnConverter {
+record DependsOnConverter(Mapping services) {
 
     private static final String KEY = "depends_on";
     private static final String STARTED = "service_started";
@@ -26,12 +26,6 @@ final class DependsOnConverter {
     private static final String COMPLETED = "service_completed_successfully";
 
     private record Dependency(String service, String condition, boolean required, SourceRange location) {}
-
-    private final Mapping services;
-
-    private DependsOnConverter(Mapping services) {
-        this.services = services;
-    }
 
     /**
      * Returns the services to wait for, and reports the entries that have no effect. What a dependency waits for is
@@ -48,14 +42,10 @@ final class DependsOnConverter {
         }
         Mapping entries = service.definition().mapping(KEY);
         for (String other : entries.entries().keySet()) {
-            service.stack()
-                    .unsupportedKeys()
-                    .report(
-                            service.path(KEY + "." + other),
-                            entries.mapping(other),
-                            Map.of(
-                                    "restart",
-                                    "A service does not restart when another changes. Change it in the same apply."));
+            service.reportUnsupported(
+                    KEY + "." + other,
+                    entries.mapping(other),
+                    Map.of("restart", "A service does not restart when another changes. Change it in the same apply."));
         }
         SortedSet<Address> awaited = new TreeSet<>();
         Set<String> seen = new HashSet<>(Set.of(service.name()));

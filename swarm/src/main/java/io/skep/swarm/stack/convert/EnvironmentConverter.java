@@ -36,7 +36,7 @@ final class EnvironmentConverter {
     private EnvironmentConverter(ComposeService service) {
         this.service = service;
         this.variables = service.stack().variables();
-        this.differences = service.stack().reader().differences();
+        this.differences = service.differences();
     }
 
     static void convert(ComposeService service) {

@@ -55,7 +55,7 @@ public final class PortsConverter {
     }
 
     static void convert(ComposeService service) {
-        DeployDifferences differences = service.stack().reader().differences();
+        DeployDifferences differences = service.differences();
         Map<String, Port> ports = new LinkedHashMap<>();
         for (YamlNode entry : service.definition().items("ports")) {
             for (Port port : expand(service, entry)) {
@@ -90,7 +90,7 @@ public final class PortsConverter {
     private static List<Port> expand(ComposeService service, YamlNode entry) {
         SourceRange location = entry.range();
         if (entry instanceof Mapping mapping) {
-            service.stack().unsupportedKeys().report(service.path("ports"), mapping, UNSUPPORTED_KEYS);
+            service.reportUnsupported("ports", mapping, UNSUPPORTED_KEYS);
         }
         PortRange range = PortRange.parse(entry).orElse(null);
         if (range == null) {

@@ -148,9 +148,7 @@ public final class ServiceKeys {
                             .get(key)
                             .filter(value -> !YamlNode.items(value).isEmpty())
                             .isPresent()) {
-                service.stack()
-                        .reader()
-                        .differences()
+                service.differences()
                         .warn(
                                 "skep applies \"" + key
                                         + "\", as docker compose does, while docker stack deploy ignores it."

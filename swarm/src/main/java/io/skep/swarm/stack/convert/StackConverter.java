@@ -32,21 +32,10 @@ import java.util.stream.Stream;
 
 /**
  * Converts a stack's model to resources: the networks that its services use, its secrets and configs, and its services.
+ *
+ * @param directory the directory of the first Compose file
  */
-public final class StackConverter {
-
-    private final StackModel stack;
-    private final EvaluatedBlock stackBlock;
-    private final StackSpec spec;
-    private final String directory;
-
-    /** Creates a converter. {@code directory} is that of the first Compose file. */
-    public StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackSpec spec, String directory) {
-        this.spec = spec;
-        this.directory = directory;
-        this.stack = stack;
-        this.stackBlock = stackBlock;
-    }
+public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackSpec spec, String directory) {
 
     /** Returns the stack's resources. */
     public List<Resource> convert() {

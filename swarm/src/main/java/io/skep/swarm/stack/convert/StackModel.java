@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.compose.ComposeReader;
 import io.skep.swarm.compose.ComposeVariables;
@@ -19,6 +20,10 @@ public record StackModel(
         ComposeVariables variables,
         ComposeReader reader,
         UnsupportedKeys unsupportedKeys) {
+
+    Diagnostics diagnostics() {
+        return unsupportedKeys.diagnostics();
+    }
 
     /** Returns the top-level definition of a network, volume, secret or config, or empty if the file has none. */
     Optional<Mapping> findDefinition(String section, String key) {

@@ -10,19 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reports the keys of a Compose file that a swarm does not support, as warnings or, for a strict stack, as errors. */
-public final class UnsupportedKeys {
-
-    private final boolean strict;
-    private final Diagnostics diagnostics;
-
-    public UnsupportedKeys(boolean strict, Diagnostics diagnostics) {
-        this.strict = strict;
-        this.diagnostics = diagnostics;
-    }
-
-    Diagnostics diagnostics() {
-        return diagnostics;
-    }
+public record UnsupportedKeys(boolean strict, Diagnostics diagnostics) {
 
     /**
      * Reports one key.

@@ -99,7 +99,7 @@ final class VolumesConverter {
         volume.text("source")
                 .ifPresent(source -> convertSource(service, mount, type, source, volume.keyRange("source")));
         ComposeService.copyScalars(volume, mount, "read_only");
-        service.stack().unsupportedKeys().report(service.path("volumes"), volume, UNSUPPORTED_KEYS);
+        service.reportUnsupported("volumes", volume, UNSUPPORTED_KEYS);
         volume.nested("bind").ifPresent(settings -> convertBindOptions(service, settings, mount));
         volume.nested("volume")
                 .ifPresent(settings -> optionsBlock(mount, "volume", location).ifPresent(optionsDraft -> {
@@ -121,7 +121,7 @@ final class VolumesConverter {
     }
 
     private static void convertBindOptions(ComposeService service, Mapping settings, BlockDraft mount) {
-        service.stack().unsupportedKeys().report(service.path("volumes.bind"), settings, UNSUPPORTED_BIND_KEYS);
+        service.reportUnsupported("volumes.bind", settings, UNSUPPORTED_BIND_KEYS);
         if (settings.text("propagation").isPresent()) {
             optionsBlock(mount, "bind", settings.range())
                     .ifPresent(bind -> ComposeService.copyScalars(settings, bind, "propagation"));
@@ -173,7 +173,6 @@ final class VolumesConverter {
 
     private static void reportLocalPath(ComposeService service, String source, SourceRange location) {
         service.stack()
-                .unsupportedKeys()
                 .diagnostics()
                 .add(Diagnostic.error(
                                 "Local path in a bind mount",
