@@ -32,11 +32,6 @@ public record ClusterBlock(
         UnaryOperator<Entries> normalize)
         implements BlockType {
 
-    /** Creates a block type that is fully described by its schema. */
-    public ClusterBlock(ResourceType type) {
-        this(type, _ -> List.of(), _ -> {}, UnaryOperator.identity());
-    }
-
     @Override
     public String name() {
         return type.kind();

@@ -43,7 +43,7 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
                     .map(container ->
                             container.labels().path(SERVICE_NAME_LABEL).asString(""))
                     .filter(name -> !name.isEmpty())
-                    .forEach(names::add);
+                    .forEach(name -> names.add(name));
         }
         List<Diagnostic> warnings = new ArrayList<>();
         for (ServiceImpact service : SwarmImpact.of(new ManagersRejoin(state)).services()) {

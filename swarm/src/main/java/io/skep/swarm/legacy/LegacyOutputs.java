@@ -10,8 +10,7 @@ import java.util.Optional;
  * @param clusterStore the engine's {@code --cluster-store}, the key-value store in which engines before 23.0 keep their
  *     overlay networks; empty if it has none. docker-machine users configured it along with legacy Swarm.
  */
-public record LegacyOutputs(
-        Optional<String> managerId, Optional<String> agentId, Optional<String> endpoint, String clusterStore) {
+public record LegacyOutputs(Optional<String> managerId, Optional<String> agentId, String clusterStore) {
     private static final SpecReader<LegacyOutputs> READER = SpecReader.of(LegacyOutputs.class);
 
     public static LegacyOutputs of(Entries outputs) {

@@ -6,7 +6,12 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Opens API clients for a host's engine. Accepts any resource address with the host's name, such as {@code host.a} or
@@ -21,7 +26,7 @@ public final class HostEngines {
             throws RemoteException, InterruptedException {
         return context instanceof ApplyContext
                 ? new EngineReader(address.label(), context.connectReadOnly(address.host()))
-                : new RefreshEngineReader(context, address);
+                : new RefreshReader(context, address);
     }
 
     public static String dataRoot(ReadContext context, Address address) throws RemoteException, InterruptedException {
@@ -42,5 +47,42 @@ public final class HostEngines {
     static EngineApi api(ApplyContext context, Address address, EngineReader reader)
             throws RemoteException, InterruptedException {
         return new EngineApi(address.label(), context.connect(address.host()), reader);
+    }
+
+    /**
+     * A client for reads outside an apply. A manager without a leader takes five to ten seconds for each {@code /info}, so its answer is
+     * shared by the reads that follow soon after.
+     */
+    private static final class RefreshReader extends EngineReader {
+        private static final Duration REUSE = Duration.ofSeconds(15);
+
+        private final ReadContext context;
+        private final Address host;
+
+        private record Answer(EngineInfo info, Instant staleAt) {}
+
+        private record LeaderlessAnswers(Map<Address, Answer> byHost) {}
+
+        RefreshReader(ReadContext context, Address address) throws RemoteException, InterruptedException {
+            super(address.label(), context.connectReadOnly(address.host()));
+            this.context = context;
+            this.host = address.host();
+        }
+
+        @Override
+        public EngineInfo info() throws RemoteException, InterruptedException {
+            Map<Address, Answer> answers = context.cache()
+                    .computeIfAbsent(LeaderlessAnswers.class, () -> new LeaderlessAnswers(new ConcurrentHashMap<>()))
+                    .byHost();
+            Answer earlier = answers.get(host);
+            if (earlier != null && context.now().isBefore(earlier.staleAt())) {
+                return earlier.info();
+            }
+            EngineInfo info = super.info();
+            if (info.isManager() && info.swarm().id().isEmpty()) {
+                answers.put(host, new Answer(info, context.now().plus(REUSE)));
+            }
+            return info;
+        }
     }
 }

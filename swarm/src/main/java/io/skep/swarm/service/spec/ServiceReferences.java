@@ -24,9 +24,6 @@ import java.util.TreeMap;
 public record ServiceReferences(
         Map<String, String> networks, Set<String> deposedNetworks, Map<ContentKind, Map<String, Entries>> contents) {
 
-    /** The references of a service that uses no networks, secrets or configs. */
-    static final ServiceReferences NONE = new ServiceReferences(Map.of(), Map.of());
-
     /** Creates references without deposed networks. */
     public ServiceReferences(Map<String, String> networks, Map<ContentKind, Map<String, Entries>> contents) {
         this(networks, Set.of(), contents);

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Converts {@code deploy} and {@code platform}: replicas, placement, and the update, rollback and restart policies. */
+/** Converts {@code deploy}, {@code platform} and {@code x-skep}: replicas, placement, schedule, and the update, rollback and restart policies. */
 final class DeployConverter {
 
     private static final String[] ROLLOUT_KEYS = {
@@ -54,6 +54,27 @@ final class DeployConverter {
         convertBlock(service, deploy, "restart_policy", "restart", "condition", "delay", "max_attempts", "window");
         deploy.nested("placement").ifPresent(placement -> convertPlacement(service, placement));
         service.definition().text("platform").ifPresent(platform -> convertPlatform(service, platform));
+    }
+
+    /** Converts {@code x-skep}, which holds the fields that the Compose specification has no key for. */
+    static void convertExtension(ComposeService service) {
+        Mapping extension = service.definition().mapping("x-skep");
+        if (service.definition().has("x-skep")
+                && service.definition().nested("x-skep").isEmpty()) {
+            service.reportError(
+                    "x-skep", "Write a mapping, such as { schedule: \"30 2 * * *\" }.", service.location("x-skep"));
+        }
+        for (String key : extension.entries().keySet()) {
+            if (List.of("schedule", "time_zone").contains(key)
+                    && extension.text(key).isPresent()) {
+                ComposeService.copyScalar(extension, key, "x-skep." + key, service.draft(), key);
+            } else {
+                service.reportError(
+                        "x-skep." + key,
+                        "Only schedule and time_zone can be set here, each to a string.",
+                        extension.keyRange(key));
+            }
+        }
     }
 
     private static void convertPlatform(ComposeService service, String platform) {

@@ -120,7 +120,7 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
         ContainerConverter.convertLabels(composeService);
         DeployConverter.convert(composeService);
         DeployConverter.convertResources(composeService);
-        ExtensionConverter.convert(composeService);
+        DeployConverter.convertExtension(composeService);
         SecurityConverter.convert(composeService);
         ContainerConverter.convertHealthcheck(composeService);
         ContainerConverter.convertLogging(composeService);
