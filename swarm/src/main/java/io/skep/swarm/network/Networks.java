@@ -2,6 +2,7 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -112,13 +113,13 @@ public final class Networks {
         for (String reference : references) {
             Address address = Address.parseReference(Kinds.NETWORK, reference);
 
-            ids.put(
-                    reference,
-                    find(manager, context, address, context.outputs(address))
-                            .map(SwarmNetwork::id)
-                            .orElseThrow(() -> new RemoteException(
-                                    "Network " + ObjectNames.dockerName(address) + " does not exist in the swarm",
-                                    false)));
+            String name = ObjectNames.dockerName(address);
+            SwarmNetwork network = find(manager, context, address, context.outputs(address))
+                    .orElseThrow(() -> new RemoteException("Network " + name + " does not exist in the swarm", false)
+                            .advising(NextStep.manual(
+                                    "Check the name. If it is right, declare the network in a network block, or create it with `docker network create --driver overlay "
+                                            + name + "`.")));
+            ids.put(reference, network.id());
         }
         return ids;
     }

@@ -26,7 +26,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The spec of a cluster volume. Source: the {@code ClusterVolumeSpec} definition in the Engine API 1.42 reference.
+ * The spec of a {@code volume} block. Its schema covers both kinds: a local volume, which has a {@code host} and is read
+ * by {@link LocalVolumeSpec}, and a cluster volume, which has a {@code driver} and whose fields this record holds.
+ * Source: the {@code ClusterVolumeSpec} definition in the Engine API 1.42 reference.
  *
  * @param access the block as it is, for a request to copy
  */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -57,6 +58,18 @@ class ServiceLifecycleTest {
         fleet.context.run(create(spec(3)));
         assertThat(fleet.swarmOf("a").objects("services")).hasSize(1);
         assertThat(refresh(fleet, spec(3)).values()).isEqualTo(spec(3));
+    }
+
+    @Test
+    void a_missing_network_says_how_to_create_it() throws Exception {
+        Fleet fleet = fleet();
+        Entries spec = spec(1).with("networks", Values.texts(List.of("edge")));
+        assertThatThrownBy(() -> fleet.context.run(create(spec)))
+                .hasMessage("Network edge does not exist in the swarm")
+                .satisfies(error -> assertThat(NextStep.of(error))
+                        .singleElement()
+                        .asString()
+                        .contains("`docker network create --driver overlay edge`"));
     }
 
     @Test
