@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.plans.testing.HostContainer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

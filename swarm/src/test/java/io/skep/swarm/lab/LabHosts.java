@@ -2,6 +2,7 @@ package io.skep.swarm.lab;
 
 import com.github.dockerjava.api.exception.NotFoundException;
 import io.skep.plans.testing.Await;
+import io.skep.plans.testing.HostContainer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

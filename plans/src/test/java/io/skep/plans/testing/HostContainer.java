@@ -1,4 +1,4 @@
-package io.skep.swarm.lab;
+package io.skep.plans.testing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.command.CreateContainerCmd;
@@ -7,7 +7,6 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.skep.plans.local.LinuxCapabilities;
-import io.skep.plans.testing.HostJournals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -18,35 +17,36 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container that acts as a host: it runs systemd as PID 1 and can run an engine. Every capability available on this
- * machine is added individually, because privileged mode fails if any capability is missing. The image is local and is
- * never pulled.
+ * A container that acts as a host: it runs systemd as process 1 and can run a nested engine. It gets each capability
+ * that this machine can grant individually, because privileged mode fails if any capability is unavailable. Its image
+ * is local and is never pulled.
  */
-final class HostContainer extends GenericContainer<HostContainer> {
+public final class HostContainer extends GenericContainer<HostContainer> {
 
     /**
-     * systemd expects the cpu and cpuacct cgroup hierarchies to be joined. If this machine has them separate, they are
-     * mounted first.
+     * The entry point. systemd tries to co-mount the cpu and cpuacct hierarchies, so they are mounted first in case
+     * this machine has them separate. It also generates SSH host keys, which lab images omit because the lab driver
+     * supplies them for each host.
      */
-    private static final String INIT_SCRIPT =
+    private static final String INIT =
             "m() { mkdir -p /sys/fs/cgroup/$1; mount -t cgroup -o $1 cgroup /sys/fs/cgroup/$1"
                     + " 2>/dev/null || rmdir /sys/fs/cgroup/$1; }; [ -e /proc/cgroups ] && { m cpu; m cpuacct; };"
-                    + " exec /sbin/init";
+                    + " ssh-keygen -A > /dev/null; exec /sbin/init";
 
-    HostContainer(String image, String hostname) {
+    public HostContainer(String image, String hostname) {
         super(DockerImageName.parse(image));
-        withImagePullPolicy(local -> false);
-        withLabel("io.skep.test", "swarm");
-        withCommand("/bin/sh", "-c", INIT_SCRIPT);
-        withCreateContainerCmdModifier(command -> configureContainer(command, hostname));
+        withImagePullPolicy(imageName -> false);
+        withLabel("io.skep.test", "host");
+        withCommand("/bin/sh", "-c", INIT);
+        withCreateContainerCmdModifier(command -> configure(command, hostname));
     }
 
     /** Returns the image that {@code ./dev test} prepares. */
-    static String image() {
+    public static String image() {
         String image = System.getProperty("skep.host.image", "");
         if (image.isEmpty()) {
             throw new IllegalStateException(
-                    "no image for test hosts: the system property skep.host.image is not set; ./dev test prepares it");
+                    "No image for test hosts: the system property skep.host.image is not set. Run `./dev test`.");
         }
         return image;
     }
@@ -61,9 +61,9 @@ final class HostContainer extends GenericContainer<HostContainer> {
         HostJournals.beforeRemoving("id=" + container.getId());
     }
 
-    String address() {
+    public String address() {
         return Objects.requireNonNull(
-                getContainerInfo()
+                getCurrentContainerInfo()
                         .getNetworkSettings()
                         .getNetworks()
                         .values()
@@ -73,8 +73,9 @@ final class HostContainer extends GenericContainer<HostContainer> {
                 "the container has no IP address");
     }
 
-    private static void configureContainer(CreateContainerCmd command, String hostname) {
-        List<Volume> volumes = List.of(new Volume("/var/lib/docker"), new Volume("/var/lib/containerd"));
+    private static void configure(CreateContainerCmd command, String hostname) {
+        List<Volume> volumes =
+                List.of(new Volume("/var/lib/docker"), new Volume("/opt"), new Volume("/var/lib/containerd"));
         command.withHostName(hostname)
                 .withName(hostname + "-" + UUID.randomUUID().toString().substring(0, 8))
                 .withStopSignal("SIGRTMIN+3")
@@ -105,7 +106,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
         }
     }
 
-    /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java does not support. */
+    /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java has no API for. */
     private static final class UnmaskedHostConfig extends HostConfig {
         private static final long serialVersionUID = 1L;
 
