@@ -2,11 +2,14 @@ package io.skep.cli.acceptance;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.plans.backends.remote.MotoServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An EC2 emulator, based on {@link Moto}, that backs each instance with a real host. Before it sends a response, it
+ * An EC2 emulator, based on {@link MotoServer}, that backs each instance with a real host. Before it sends a response, it
  * starts a host for a launched instance or removes the host of a terminated one. Public IP addresses are rewritten to
  * addresses that reach these hosts.
  */
@@ -37,14 +40,15 @@ final class Ec2Emulator implements AutoCloseable {
 
     private record Response(int status, String text) {}
 
-    private final Moto moto;
+    private final MotoServer moto;
     private final InstanceHosts hosts;
     private final HttpServer proxy;
+    private final HttpClient client = HttpClient.newHttpClient();
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Map<String, String> instancesByAssociation = new ConcurrentHashMap<>();
     private final AtomicInteger lastAddress = new AtomicInteger(1);
 
-    private Ec2Emulator(Moto moto, InstanceHosts hosts, HttpServer proxy) {
+    private Ec2Emulator(MotoServer moto, InstanceHosts hosts, HttpServer proxy) {
         this.moto = moto;
         this.hosts = hosts;
         this.proxy = proxy;
@@ -55,7 +59,7 @@ final class Ec2Emulator implements AutoCloseable {
         InstanceHosts hosts = new InstanceHosts(lab);
         hosts.createNetworks();
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        Ec2Emulator ec2 = new Ec2Emulator(Moto.start(), hosts, proxy);
+        Ec2Emulator ec2 = new Ec2Emulator(MotoServer.start(), hosts, proxy);
         proxy.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         proxy.createContext("/", ec2::handle);
         proxy.start();
@@ -159,8 +163,15 @@ final class Ec2Emulator implements AutoCloseable {
         }
     }
 
+    /** Passes a request to Moto, which reads the region and the service from the signature. */
     private Response forward(String request, String signature) throws IOException, InterruptedException {
-        HttpResponse<String> response = moto.send(request, signature);
+        HttpResponse<String> response = client.send(
+                HttpRequest.newBuilder(moto.address())
+                        .header("Authorization", signature)
+                        .header("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
+                        .POST(HttpRequest.BodyPublishers.ofString(request))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         String text = PUBLIC_ADDRESS.matcher(response.body()).replaceAll(match -> reachableAddress(match.group()));
         try {
             if (response.statusCode() == 200) {
@@ -222,6 +233,7 @@ final class Ec2Emulator implements AutoCloseable {
     @Override
     public void close() {
         proxy.stop(0);
-        moto.close();
+        client.close();
+        moto.stop();
     }
 }

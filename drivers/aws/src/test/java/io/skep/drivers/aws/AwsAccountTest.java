@@ -12,6 +12,7 @@ import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.drivers.support.HostLabels;
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.skep.drivers.aws;
 
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.drivers.Driver;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.retry.RetryPolicy;

@@ -1,6 +1,7 @@
 package io.skep.drivers.aws;
 
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.plans.backends.remote.MotoServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

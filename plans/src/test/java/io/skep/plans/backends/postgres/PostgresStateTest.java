@@ -23,7 +23,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,17 +37,12 @@ class PostgresStateTest extends StateStoreContract {
 
     @BeforeAll
     static void start() throws Exception {
-        server = PostgresServer.start();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        server.stop();
+        server = PostgresServer.shared();
     }
 
     @BeforeEach
     void useNewState() {
-        state = "shop " + stateCount++;
+        state = "store " + stateCount++;
     }
 
     @Override

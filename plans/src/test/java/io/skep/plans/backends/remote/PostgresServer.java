@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the system's PostgreSQL server in a temporary directory, on a free local port. */
 public final class PostgresServer {
     public static final String PASSWORD = "correct horse battery";
+
+    private static @Nullable PostgresServer shared;
 
     private final Path directory;
     private final Process process;
@@ -20,6 +23,18 @@ public final class PostgresServer {
         this.directory = directory;
         this.process = process;
         this.port = port;
+    }
+
+    /**
+     * Returns the server that all tests in this process share, each with a state of its own. It stops when the process
+     * exits.
+     */
+    public static synchronized PostgresServer shared() throws IOException, InterruptedException {
+        if (shared == null) {
+            shared = start();
+            Runtime.getRuntime().addShutdownHook(new Thread(shared::stopAtExit));
+        }
+        return shared;
     }
 
     public static PostgresServer start() throws IOException, InterruptedException {
@@ -47,8 +62,9 @@ public final class PostgresServer {
                 "listen_addresses=127.0.0.1",
                 "-c",
                 "unix_socket_directories=" + directory,
-                "-c",
-                "fsync=off");
+                // Like skep, the tests keep a client's connection until the process exits.
+                "--max_connections=300",
+                "--fsync=off");
         Process process = new ProcessBuilder(args)
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createTempFile("postgres", ".log").toFile())
@@ -66,6 +82,14 @@ public final class PostgresServer {
         process.descendants().forEach(ProcessHandle::destroy);
         TestProcesses.stop(process);
         TestProcesses.run(asServerUser("rm", "-rf", directory.toString()));
+    }
+
+    private void stopAtExit() {
+        try {
+            stop();
+        } catch (InterruptedException | IOException e) {
+            throw new IllegalStateException("cannot remove the PostgreSQL server in " + directory, e);
+        }
     }
 
     /**

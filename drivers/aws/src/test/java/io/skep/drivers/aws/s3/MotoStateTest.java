@@ -1,11 +1,11 @@
 package io.skep.drivers.aws.s3;
 
 import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.StateStoreContract;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,12 +19,7 @@ class MotoStateTest extends StateStoreContract {
 
     @BeforeAll
     static void start() throws Exception {
-        server = MotoServer.start();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        server.stop();
+        server = MotoServer.shared();
     }
 
     @BeforeEach
@@ -36,6 +31,6 @@ class MotoStateTest extends StateStoreContract {
     @Override
     protected Backend backend() {
         EagerPace eagerPace = new EagerPace();
-        return new RemoteBackendAdapter(server.client(bucket, server.port()), eagerPace);
+        return new RemoteBackendAdapter(TestBuckets.client(bucket, server.port()), eagerPace);
     }
 }

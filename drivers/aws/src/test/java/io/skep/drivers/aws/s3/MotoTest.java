@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.FaultInjectingProxy;
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.plans.backends.remote.RemoteBackend;
 import io.skep.plans.backends.remote.RemoteBackendContract;
 import io.skep.plans.failure.UserError;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,12 +30,7 @@ class MotoTest extends RemoteBackendContract {
 
     @BeforeAll
     static void start() throws Exception {
-        server = MotoServer.start();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        server.stop();
+        server = MotoServer.shared();
     }
 
     @BeforeEach
@@ -45,7 +40,7 @@ class MotoTest extends RemoteBackendContract {
     }
 
     static void createBucket(MotoServer server, String bucket) throws IOException {
-        URI address = URI.create("http://127.0.0.1:" + server.port() + "/" + bucket);
+        URI address = URI.create(server.address() + "/" + bucket);
         byte[] region = ("<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint>"
                         + "</CreateBucketConfiguration>")
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8);
@@ -58,13 +53,13 @@ class MotoTest extends RemoteBackendContract {
 
     @Override
     protected RemoteBackend newClient() {
-        return server.client(bucket, server.port());
+        return TestBuckets.client(bucket, server.port());
     }
 
     @Test
     void an_entry_exists_after_its_response_was_lost() throws Exception {
         try (FaultInjectingProxy proxy = new FaultInjectingProxy(server.port())) {
-            RemoteBackend proxied = server.client(bucket, proxy.port());
+            RemoteBackend proxied = TestBuckets.client(bucket, proxy.port());
             proxied.create("state-0.json", new byte[0]);
             proxy.dropNextResponse();
 
@@ -77,7 +72,7 @@ class MotoTest extends RemoteBackendContract {
 
     @Test
     void reports_a_missing_bucket() {
-        RemoteBackend backend = server.client("nowhere", server.port());
+        RemoteBackend backend = TestBuckets.client("nowhere", server.port());
 
         assertThatThrownBy(() -> backend.list("")).isInstanceOf(UserError.class).hasMessageContaining("nowhere");
     }

@@ -19,6 +19,11 @@ final class TestBuckets {
         return Map.of("AWS_ACCESS_KEY_ID", id, "AWS_SECRET_ACCESS_KEY", secret);
     }
 
+    /** Returns a client for a local server that does not verify signatures. */
+    static RemoteBackend client(String bucket, int port) {
+        return client(settings(bucket, "shop", URI.create("http://127.0.0.1:" + port)), keys("id", "secret"));
+    }
+
     /** Returns a client that shares nothing with the others, like that of another process. */
     static RemoteBackend client(S3Settings settings, Map<String, String> environment) {
         return new SdkS3Connector().createBackend(settings, environment, new EagerPace());
