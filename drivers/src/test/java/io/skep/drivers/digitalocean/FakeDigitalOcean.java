@@ -3,6 +3,7 @@ package io.skep.drivers.digitalocean;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.skep.drivers.Driver;
+import io.skep.drivers.contract.InjectedFaults;
 import io.skep.drivers.contract.MockCloud;
 import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,7 +81,7 @@ public final class FakeDigitalOcean implements MockCloud {
     int dropletLimit = 10;
     private int lastId;
 
-    final FakeDigitalOceanFaults faults = new FakeDigitalOceanFaults();
+    final InjectedFaults faults = new InjectedFaults(Duration.ofSeconds(20), InjectedFaults.Token.FIXED);
     /** The collections for which the token has no scope. */
     final Set<String> forbidden = new HashSet<>();
     /** The read-only resources by path. */
@@ -184,11 +186,11 @@ public final class FakeDigitalOcean implements MockCloud {
         JsonNode request = content.length == 0 ? JSON.createObjectNode() : JSON.readTree(content);
         try {
             if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))
-                    || faults.rejectsToken()) {
+                    || faults.expiresToken()) {
                 throw new ApiError(401, "unauthorized", "Unable to authenticate you");
             }
-            if (faults.rejectsRate()) {
-                exchange.getResponseHeaders().add("retry-after", "" + FakeDigitalOceanFaults.RETRY_AFTER.toSeconds());
+            if (faults.throttles()) {
+                exchange.getResponseHeaders().add("retry-after", "" + faults.retryAfter.toSeconds());
                 throw new ApiError(429, "too_many_requests", "API Rate limit exceeded.");
             }
             String createdPath;
@@ -269,10 +271,10 @@ public final class FakeDigitalOcean implements MockCloud {
         List<Map<String, Object>> matches = existing.stream()
                 .filter(each -> !faults.isHidden(collection + "/" + each.get("id")))
                 .toList();
-        int size = faults.pageSize;
+        int size = faults.isPaginated() ? 1 : 2;
         boolean hasMore = matches.size() > page * size;
         if (!hasMore) {
-            existing.forEach(each -> faults.countRead(collection + "/" + each.get("id")));
+            existing.forEach(each -> faults.omits(collection + "/" + each.get("id")));
         }
         return Map.of(
                 collection,
@@ -294,8 +296,7 @@ public final class FakeDigitalOcean implements MockCloud {
     /** Returns a resource. A new Droplet becomes active only after it has been read once. */
     private Map<String, Object> read(String requested) {
         String path = findKey(requested.replace("ssh_keys/", "")).orElse(requested);
-        if (faults.isHidden(path)) {
-            faults.countRead(path);
+        if (faults.omits(path)) {
             throw new ApiError(404, "not_found", "The resource you requested could not be found.");
         }
         Map<String, Object> object = object(path);
@@ -323,7 +324,9 @@ public final class FakeDigitalOcean implements MockCloud {
                 throw new ApiError(422, "unprocessable_entity", "SSH Key is already in use on your account");
             }
         }
-        faults.created(collection + "/" + id);
+        if (!objects.containsKey(collection + "/" + id)) {
+            faults.created(collection + "/" + id);
+        }
         resource.putIfAbsent("id", id);
         objects.put(collection + "/" + id, resource);
         return resource;
@@ -337,18 +340,17 @@ public final class FakeDigitalOcean implements MockCloud {
         for (JsonNode key : body.path("ssh_keys")) {
             String path =
                     key.isNumber() ? "ssh_keys/" + key : findKey(key.asString()).orElse("");
-            if (!objects.containsKey(path) || faults.isHidden(path)) {
-                faults.countRead(path);
+            if (!objects.containsKey(path) || faults.omits(path)) {
                 throw new ApiError(
                         422,
                         "unprocessable_entity",
                         key.asString() + " are invalid key identifiers for Droplet creation.");
             }
         }
-        if (faults.noCapacity) {
+        if (faults.isOutOfCapacity()) {
             throw new ApiError(422, "unprocessable_entity", "Size is not available in this region.");
         }
-        if (faults.noQuota || all("droplets").size() >= dropletLimit) {
+        if (faults.isOverQuota() || all("droplets").size() >= dropletLimit) {
             throw new ApiError(
                     422, "unprocessable_entity", "creating this/these droplet(s) will exceed your droplet limit");
         }
@@ -397,7 +399,7 @@ public final class FakeDigitalOcean implements MockCloud {
             throw new ApiError(422, "unprocessable_entity", "Droplet cannot do that now");
         }
         object(path).put("status", status.equals("off") ? "active" : "off");
-        if (status.equals("off") && faults.newAddressOnStart) {
+        if (status.equals("off") && faults.changesAddressOnStart()) {
             object(path)
                     .put(
                             "networks",

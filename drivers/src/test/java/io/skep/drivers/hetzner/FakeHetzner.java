@@ -2,16 +2,14 @@ package io.skep.drivers.hetzner;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.skep.drivers.contract.CloudFaults;
+import io.skep.drivers.contract.InjectedFaults;
 import io.skep.drivers.contract.MockCloud;
-import io.skep.drivers.contract.SimulatedTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A mock of the Hetzner Cloud API that rejects what the published specification forbids. */
-public final class FakeHetzner implements MockCloud, CloudFaults {
+public final class FakeHetzner implements MockCloud {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Map<String, Set<String>> FIELDS = Map.of(
             "servers",
@@ -74,21 +72,14 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
         }
     }
 
-    final SimulatedTime time = new SimulatedTime();
+    /** The rate limit asks for no wait: RateLimit-Reset tells when the whole limit is restored, not when to resume. */
+    final InjectedFaults faults = new InjectedFaults(Duration.ZERO, InjectedFaults.Token.FIXED);
+
     final Map<String, ObjectNode> stored = new TreeMap<>();
-    private final IdentityHashMap<JsonNode, Integer> hidden = new IdentityHashMap<>();
     private final Map<String, Runnable> actions = new TreeMap<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private volatile Optional<Guests> guests = Optional.empty();
     private int lastId;
-    private int throttled;
-    private int lag;
-    private int untilLoss;
-    private int pageSize = 50;
-    private int tokenLife = Integer.MAX_VALUE;
-    private boolean lost;
-    private boolean moving;
-    private String shortage = "";
 
     public FakeHetzner() throws IOException {
         server.createContext("/v1/", this::serve);
@@ -106,15 +97,16 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             synchronized (this) {
                 try {
                     require(
-                            tokenLife-- > 0
+                            !faults.expiresToken()
                                     && "Bearer mock-token"
                                             .equals(exchange.getRequestHeaders().getFirst("Authorization")),
                             401,
                             "unauthorized");
-                    if (throttled > 0) {
-                        throttled--;
+                    if (faults.throttles()) {
                         exchange.getResponseHeaders()
-                                .add("RateLimit-Reset", "" + (time.instant().getEpochSecond() + 3600));
+                                .add(
+                                        "RateLimit-Reset",
+                                        "" + (faults.time.instant().getEpochSecond() + 3600));
                         throw new Rejection(429, "rate_limit_exceeded");
                     }
                     reply = switch (exchange.getRequestMethod()) {
@@ -130,11 +122,8 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                 }
             }
             guestCalls.forEach(Runnable::run);
-            synchronized (this) {
-                if (write && status < 300 && --untilLoss == 0) {
-                    lost = true;
-                    return;
-                }
+            if (write && status < 300 && faults.losesResponse()) {
+                return;
             }
             byte[] bytes = JSON.writeValueAsBytes(reply);
             // Closing avoids the delayed acknowledgement that slows a reused connection.
@@ -182,6 +171,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                                                         .equals(selector[1]))))
                         .filter(this::visible)
                         .toList();
+        int pageSize = faults.isPaginated() ? 1 : 50;
         int page = Integer.parseInt(parameters.getOrDefault("page", "1"));
         return Map.of(
                 path,
@@ -191,7 +181,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
     }
 
     private boolean visible(JsonNode item) {
-        return hidden.merge(item, -1, Integer::sum) < 0;
+        return !faults.omits(item.path("id").toString());
     }
 
     synchronized List<JsonNode> all(String kind) {
@@ -225,7 +215,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
                                 case "poweron" ->
                                     () -> {
                                         target.put("status", "running");
-                                        if (moving) {
+                                        if (faults.changesAddressOnStart()) {
                                             target.withObject("/public_net/ipv4")
                                                     .put("ip", "127.0.9.9");
                                         }
@@ -249,7 +239,8 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
         ObjectNode object = ((ObjectNode) body.deepCopy()).put("id", id);
         Map<String, Object> reply = new TreeMap<>(Map.of(path.substring(0, path.length() - 1), object));
         if (path.equals("servers")) {
-            require(shortage.isEmpty(), shortage.equals("resource_unavailable") ? 412 : 403, shortage);
+            require(!faults.isOutOfCapacity(), 412, "resource_unavailable");
+            require(!faults.isOverQuota(), 403, "resource_limit_exceeded");
             require(body.path("name").asString().matches("[A-Za-z0-9.-]{1,63}"), 400, "invalid_input");
             get("ssh_keys/" + body.at("/ssh_keys/0"));
             get("networks/" + body.at("/networks/0"));
@@ -285,7 +276,7 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
             reply.put("action", action(() -> {}));
         }
         stored.put(path + "/" + id, object);
-        hidden.put(object, lag);
+        faults.created(Integer.toString(id));
         return reply;
     }
 
@@ -356,71 +347,5 @@ public final class FakeHetzner implements MockCloud, CloudFaults {
     @Override
     public synchronized int objects() {
         return stored.size();
-    }
-
-    @Override
-    public synchronized Duration throttle(int requests) {
-        throttled = requests;
-        // RateLimit-Reset tells when the whole limit is restored, not when to resume.
-        return Duration.ZERO;
-    }
-
-    @Override
-    public synchronized Duration waited() {
-        return time.slept();
-    }
-
-    @Override
-    public synchronized void paginate() {
-        pageSize = 1;
-    }
-
-    @Override
-    public synchronized void lagReads(int reads) {
-        lag = reads;
-    }
-
-    @Override
-    public synchronized boolean expireTokenAfter(int requests) {
-        tokenLife = requests;
-        return false;
-    }
-
-    @Override
-    public synchronized void exhaustCapacity() {
-        shortage = "resource_unavailable";
-    }
-
-    @Override
-    public synchronized void exhaustQuota() {
-        shortage = "resource_limit_exceeded";
-    }
-
-    @Override
-    public synchronized void loseResponseTo(int mutation) {
-        untilLoss = mutation;
-        lost = false;
-    }
-
-    @Override
-    public synchronized boolean responseWasLost() {
-        return lost;
-    }
-
-    @Override
-    public synchronized void changeAddressOnStart() {
-        moving = true;
-    }
-
-    @Override
-    public synchronized void clear() {
-        throttled = 0;
-        lag = 0;
-        untilLoss = 0;
-        pageSize = 50;
-        tokenLife = Integer.MAX_VALUE;
-        moving = false;
-        shortage = "";
-        hidden.clear();
     }
 }

@@ -48,7 +48,7 @@ class HetznerDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new HetznerDriver(cloud.environment(), transport, cloud.time, cloud.time);
+        return new HetznerDriver(cloud.environment(), transport, cloud.faults.time, cloud.faults.time);
     }
 
     @Override
@@ -63,8 +63,8 @@ class HetznerDriverTest extends PoweredContract {
                     }
                     return response;
                 },
-                cloud.time,
-                cloud.time);
+                cloud.faults.time,
+                cloud.faults.time);
     }
 
     @Override
@@ -74,7 +74,7 @@ class HetznerDriverTest extends PoweredContract {
 
     @Override
     protected Optional<CloudFaults> faults() {
-        return Optional.of(cloud);
+        return Optional.of(cloud.faults);
     }
 
     @Override
@@ -161,7 +161,7 @@ class HetznerDriverTest extends PoweredContract {
     @Test
     void is_unavailable_without_a_token_and_rejects_a_wrong_one() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
-        Driver driver = new HetznerDriver(environment, transport, cloud.time, cloud.time);
+        Driver driver = new HetznerDriver(environment, transport, cloud.faults.time, cloud.faults.time);
         environment.remove("HCLOUD_TOKEN");
         assertThatThrownBy(() -> driver.checkAccount(sites().site(settings())))
                 .isInstanceOf(DriverUnavailableException.class);

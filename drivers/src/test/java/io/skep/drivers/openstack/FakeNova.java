@@ -1,5 +1,6 @@
 package io.skep.drivers.openstack;
 
+import io.skep.drivers.contract.InjectedFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,20 +32,20 @@ final class FakeNova {
             "security_groups",
             "adminPass");
     private static final int PAGE_SIZE = 2;
-    static final int DEFAULT_QUOTA = 10;
+    private static final String NO_HOST = "No valid host was found. There are not enough hosts available.";
 
     final Map<String, Map<String, Object>> servers = new TreeMap<>();
     final List<JsonNode> createRequests = new ArrayList<>();
     private final FakeNeutron neutron;
+    private final InjectedFaults faults;
     private final Map<String, Integer> readCounts = new TreeMap<>();
-    int quota = DEFAULT_QUOTA;
     String fault = "";
-    boolean changesAddressOnStart;
     final Set<String> keyPairs = new TreeSet<>();
     private int lastId;
 
-    FakeNova(FakeNeutron neutron) {
+    FakeNova(FakeNeutron neutron, InjectedFaults faults) {
         this.neutron = neutron;
+        this.faults = faults;
     }
 
     Reply handle(FakeOpenStackRequest request) {
@@ -147,6 +148,7 @@ final class FakeNova {
             throw Reply.novaError(400, "badRequest", "Invalid input: too long");
         }
         Map<String, Object> metadata = toStringMap(server.path("metadata"));
+        int quota = faults.isOverQuota() ? 0 : 10;
         if (servers.size() >= quota) {
             throw Reply.novaError(
                     403,
@@ -154,6 +156,7 @@ final class FakeNova {
                     "Quota exceeded for instances: Requested 1, but already used " + quota + " of " + quota
                             + " instances");
         }
+        String failure = faults.isOutOfCapacity() ? NO_HOST : fault;
         String id = "s" + ++lastId;
         String address =
                 neutron.attachPort(server.path("networks").path(0).path("port").asString(""), id);
@@ -163,15 +166,15 @@ final class FakeNova {
                 "name",
                 server.path("name").asString(),
                 "status",
-                fault.isEmpty() ? "BUILD" : "ERROR",
+                failure.isEmpty() ? "BUILD" : "ERROR",
                 "metadata",
                 metadata,
                 "addresses",
                 Map.of("inner", List.of(Map.of("addr", address, "version", 4, "OS-EXT-IPS:type", "fixed")))));
         stored.put(
                 "OS-EXT-AZ:availability_zone", server.path("availability_zone").asString("nova"));
-        if (!fault.isEmpty()) {
-            stored.put("fault", Map.of("code", 500, "message", fault));
+        if (!failure.isEmpty()) {
+            stored.put("fault", Map.of("code", 500, "message", failure));
         }
         servers.put(id, stored);
         return Reply.of(202, "server", Map.of("id", id, "adminPass", "never-shown", "links", List.of()));
@@ -211,7 +214,7 @@ final class FakeNova {
             throw Reply.novaError(409, "conflictingRequest", "Cannot '" + actionName + "' instance " + id + " now");
         }
         server(id).put("status", actionName.equals("os-stop") ? "SHUTOFF" : "ACTIVE");
-        if (changesAddressOnStart && actionName.equals("os-start")) {
+        if (faults.changesAddressOnStart() && actionName.equals("os-start")) {
             neutron.setFloatingAddress(id, "192.0.2." + ++lastId);
         }
         return Reply.empty(202);

@@ -25,7 +25,8 @@ public final class FakeOpenStack implements MockCloud {
     private final HttpServer server;
     final FakeKeystone keystone;
     final FakeNeutron neutron = new FakeNeutron();
-    final FakeNova nova = new FakeNova(neutron);
+    final OpenStackFaults faults = new OpenStackFaults();
+    final FakeNova nova = new FakeNova(neutron, faults);
     /** The request lines, such as {@code POST /servers}, of all requests except authentication. */
     final List<String> requestLines = new CopyOnWriteArrayList<>();
     /** The request line whose next response is dropped after the request has been processed. */
@@ -34,7 +35,6 @@ public final class FakeOpenStack implements MockCloud {
     /** The request line that the cloud's policy forbids. */
     volatile String forbidden = "";
 
-    final OpenStackFaults faults;
     private volatile Optional<Guests> guests = Optional.empty();
     private final Map<String, String> guestNames = new ConcurrentHashMap<>();
 
@@ -42,7 +42,6 @@ public final class FakeOpenStack implements MockCloud {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         keystone = new FakeKeystone(url());
-        faults = new OpenStackFaults(nova, keystone);
         server.createContext("/v3/auth/tokens", this::login);
         server.createContext("/compute/v2.1", exchange -> serve(exchange, "/compute/v2.1"));
         server.createContext("/network/v2.0", exchange -> serve(exchange, "/network/v2.0"));
@@ -123,7 +122,7 @@ public final class FakeOpenStack implements MockCloud {
         List<String> deleted;
         synchronized (faults) {
             try {
-                faults.admit();
+                faults.admit(keystone);
                 if (!keystone.tokens.contains(token)) {
                     throw Reply.keystoneError(
                             401, "Unauthorized", "The request you have made requires authentication.");
@@ -134,7 +133,7 @@ public final class FakeOpenStack implements MockCloud {
                 }
                 reply = faults.distort(
                         request, prefix.startsWith("/network") ? neutron.handle(request) : nova.handle(request));
-                drop = faults.dropsResponseTo(request);
+                drop = !request.method().equals("GET") && faults.losesResponse();
             } catch (Reply.ApiError e) {
                 reply = e.reply;
             }
@@ -158,7 +157,7 @@ public final class FakeOpenStack implements MockCloud {
             return;
         }
         if (reply.status() == 429) {
-            exchange.getResponseHeaders().add("Retry-After", Long.toString(OpenStackFaults.RETRY_AFTER.toSeconds()));
+            exchange.getResponseHeaders().add("Retry-After", Long.toString(faults.retryAfter.toSeconds()));
         }
         send(exchange, reply.status(), content);
     }

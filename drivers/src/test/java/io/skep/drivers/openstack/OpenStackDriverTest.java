@@ -292,7 +292,7 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Test
     void reports_an_exhausted_quota_and_destroys_the_leftovers() throws Exception {
-        cloud.nova.quota = 0;
+        cloud.faults.exhaustQuota();
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .hasMessage("No tiny is available in north (Quota exceeded)")
                 .isInstanceOfSatisfying(CapacityException.class, e -> {

@@ -1,43 +1,28 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.contract.CloudFaults;
-import io.skep.drivers.contract.SimulatedTime;
+import io.skep.drivers.contract.InjectedFaults;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The faults of a {@link FakeOpenStack}, which uses this object as its lock. */
-final class OpenStackFaults implements CloudFaults {
-    static final Duration RETRY_AFTER = Duration.ofSeconds(7);
-    final SimulatedTime time = new SimulatedTime();
-    private final FakeNova nova;
-    private final FakeKeystone keystone;
-    private final Map<String, Integer> hiddenReads = new HashMap<>();
-    private int throttled;
-    private boolean paged;
-    private int lag;
-    private int requestsUntilExpiry = -1;
-    private int mutationsUntilLoss;
-    private boolean lost;
+final class OpenStackFaults extends InjectedFaults {
 
-    OpenStackFaults(FakeNova nova, FakeKeystone keystone) {
-        this.nova = nova;
-        this.keystone = keystone;
+    OpenStackFaults() {
+        super(Duration.ofSeconds(7), Token.RENEWABLE);
     }
 
     /** Rejects a request that exceeds the rate limit, and expires the tokens when they are due. */
-    void admit() {
-        if (throttled > 0) {
-            throttled--;
+    void admit(FakeKeystone keystone) {
+        if (throttles()) {
             throw Reply.novaError(429, "overLimit", "This request was rate-limited.");
         }
-        if (requestsUntilExpiry >= 0 && requestsUntilExpiry-- == 0) {
+        if (expiresToken()) {
             keystone.tokens.clear();
         }
     }
@@ -48,16 +33,17 @@ final class OpenStackFaults implements CloudFaults {
         reply.body().forEach((field, value) -> {
             if (value instanceof Map<?, ?> resource && resource.containsKey("id")) {
                 if (request.method().equals("POST")) {
-                    hiddenReads.put(id(resource), lag);
-                } else if (request.method().equals("GET") && isHidden(resource)) {
+                    created(id(resource));
+                } else if (request.method().equals("GET") && omits(id(resource))) {
                     throw Reply.novaError(404, "itemNotFound", "Instance could not be found.");
                 }
             } else if (value instanceof List<?> items
                     && !field.endsWith("_links")
                     && !field.equals("availabilityZoneInfo")) {
-                List<?> visible = items.stream().filter(item -> !isHidden(item)).toList();
+                List<?> visible =
+                        items.stream().filter(item -> !omits(id(item))).toList();
                 body.put(field, visible);
-                if (paged) {
+                if (isPaginated()) {
                     keepOnePage(request, field, visible, body);
                 }
             }
@@ -86,83 +72,5 @@ final class OpenStackFaults implements CloudFaults {
 
     private static String id(Object resource) {
         return String.valueOf(((Map<?, ?>) resource).get("id"));
-    }
-
-    private boolean isHidden(Object resource) {
-        int reads = hiddenReads.getOrDefault(id(resource), 0);
-        hiddenReads.put(id(resource), Math.max(0, reads - 1));
-        return reads > 0;
-    }
-
-    boolean dropsResponseTo(FakeOpenStackRequest request) {
-        boolean drops = !request.method().equals("GET") && mutationsUntilLoss > 0 && --mutationsUntilLoss == 0;
-        lost |= drops;
-        return drops;
-    }
-
-    @Override
-    public synchronized Duration throttle(int requests) {
-        throttled = requests;
-        return RETRY_AFTER;
-    }
-
-    @Override
-    public synchronized Duration waited() {
-        return time.slept();
-    }
-
-    @Override
-    public synchronized void paginate() {
-        paged = true;
-    }
-
-    @Override
-    public synchronized void lagReads(int reads) {
-        lag = reads;
-    }
-
-    @Override
-    public synchronized boolean expireTokenAfter(int requests) {
-        requestsUntilExpiry = requests;
-        return true;
-    }
-
-    @Override
-    public synchronized void exhaustCapacity() {
-        nova.fault = "No valid host was found. There are not enough hosts available.";
-    }
-
-    @Override
-    public synchronized void exhaustQuota() {
-        nova.quota = 0;
-    }
-
-    @Override
-    public synchronized void loseResponseTo(int mutation) {
-        mutationsUntilLoss = mutation;
-        lost = false;
-    }
-
-    @Override
-    public synchronized boolean responseWasLost() {
-        return lost;
-    }
-
-    @Override
-    public synchronized void changeAddressOnStart() {
-        nova.changesAddressOnStart = true;
-    }
-
-    @Override
-    public synchronized void clear() {
-        throttled = 0;
-        paged = false;
-        lag = 0;
-        hiddenReads.clear();
-        requestsUntilExpiry = -1;
-        mutationsUntilLoss = 0;
-        nova.fault = "";
-        nova.quota = FakeNova.DEFAULT_QUOTA;
-        nova.changesAddressOnStart = false;
     }
 }

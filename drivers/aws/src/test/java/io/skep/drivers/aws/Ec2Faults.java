@@ -1,46 +1,42 @@
 package io.skep.drivers.aws;
 
-import io.skep.drivers.contract.CloudFaults;
-import io.skep.drivers.contract.SimulatedTime;
+import io.skep.drivers.contract.InjectedFaults;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The contract's faults in EC2's terms, which {@link StrictEc2} applies to each request. */
-final class Ec2Faults implements CloudFaults {
+final class Ec2Faults extends InjectedFaults {
 
     private static final Pattern CREATED = Pattern.compile("<(?:groupId>(sg-\\w+)|instanceId>(i-\\w+))<");
 
-    final SimulatedTime time = new SimulatedTime();
-    private final Map<String, Integer> hiddenReads = new HashMap<>();
-    private int throttled;
-    private int lag;
-    private int validRequests = Integer.MAX_VALUE;
-    private int mutationsUntilLoss;
-    private boolean paginated;
-    private boolean lost;
-    private boolean addressChanges;
+    private final Set<String> ids = new HashSet<>();
     private boolean restarted;
-    private String shortage = "";
+
+    Ec2Faults() {
+        super(Duration.ZERO, Token.FIXED);
+    }
 
     /** Returns the error code with which EC2 refuses the request. */
     synchronized Optional<String> refusal(String action) {
-        if (validRequests-- <= 0) {
+        if (expiresToken()) {
             return Optional.of("RequestExpired");
         }
-        if (throttled > 0) {
-            throttled--;
+        if (throttles()) {
             return Optional.of("RequestLimitExceeded");
         }
-        return Optional.of(shortage).filter(code -> !code.isEmpty() && action.equals("RunInstances"));
+        if (action.equals("RunInstances") && isOutOfCapacity()) {
+            return Optional.of("InsufficientInstanceCapacity");
+        }
+        return action.equals("RunInstances") && isOverQuota() ? Optional.of("VcpuLimitExceeded") : Optional.empty();
     }
 
     synchronized boolean startsWithEmptyPage(Map<String, String> request) {
-        return paginated
+        return isPaginated()
                 && request.containsKey("Filter.1.Name")
                 && !request.containsKey("NextToken")
                 && !"DescribeVpcs".equals(request.get("Action"));
@@ -50,91 +46,26 @@ final class Ec2Faults implements CloudFaults {
     synchronized String deliver(String action, String body) throws IOException {
         if (action.startsWith("Describe")) {
             String prefix = action.equals("DescribeInstances") ? "i-" : "sg-";
-            for (Map.Entry<String, Integer> hidden : hiddenReads.entrySet()) {
-                if (hidden.getValue() > 0 && hidden.getKey().startsWith(prefix) && body.contains(hidden.getKey())) {
-                    hidden.setValue(hidden.getValue() - 1);
+            for (String id : ids) {
+                if (id.startsWith(prefix) && body.contains(id) && omits(id)) {
                     return "<" + action + "Response/>";
                 }
             }
-            return restarted ? body.replaceAll("<ipAddress>[^<]*", "<ipAddress>203.0.113.9") : body;
+            return restarted && changesAddressOnStart()
+                    ? body.replaceAll("<ipAddress>[^<]*", "<ipAddress>203.0.113.9")
+                    : body;
         }
-        restarted |= addressChanges && action.equals("StartInstances");
+        restarted |= changesAddressOnStart() && action.equals("StartInstances");
         if (action.equals("RunInstances") || action.equals("CreateSecurityGroup")) {
-            Matcher ids = CREATED.matcher(body);
-            while (ids.find()) {
-                hiddenReads.putIfAbsent(ids.group(ids.group(1) == null ? 2 : 1), lag);
-            }
+            CREATED.matcher(body)
+                    .results()
+                    .map(match -> match.group(match.group(1) == null ? 2 : 1))
+                    .filter(ids::add)
+                    .forEach(this::created);
         }
-        if (--mutationsUntilLoss == 0) {
-            lost = true;
+        if (losesResponse()) {
             throw new IOException("connection reset");
         }
         return body;
-    }
-
-    @Override
-    public synchronized Duration throttle(int requests) {
-        throttled = requests;
-        return Duration.ZERO;
-    }
-
-    @Override
-    public Duration waited() {
-        return time.slept();
-    }
-
-    @Override
-    public synchronized void paginate() {
-        paginated = true;
-    }
-
-    @Override
-    public synchronized void lagReads(int reads) {
-        lag = reads;
-    }
-
-    @Override
-    public synchronized boolean expireTokenAfter(int requests) {
-        validRequests = requests;
-        return false;
-    }
-
-    @Override
-    public synchronized void exhaustCapacity() {
-        shortage = "InsufficientInstanceCapacity";
-    }
-
-    @Override
-    public synchronized void exhaustQuota() {
-        shortage = "VcpuLimitExceeded";
-    }
-
-    @Override
-    public synchronized void loseResponseTo(int mutation) {
-        mutationsUntilLoss = mutation;
-        lost = false;
-    }
-
-    @Override
-    public synchronized boolean responseWasLost() {
-        return lost;
-    }
-
-    @Override
-    public synchronized void changeAddressOnStart() {
-        addressChanges = true;
-    }
-
-    @Override
-    public synchronized void clear() {
-        hiddenReads.clear();
-        throttled = 0;
-        lag = 0;
-        validRequests = Integer.MAX_VALUE;
-        mutationsUntilLoss = 0;
-        paginated = false;
-        addressChanges = false;
-        restarted = false;
-        shortage = "";
     }
 }

@@ -5,9 +5,8 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import io.skep.drivers.contract.CloudFaults;
+import io.skep.drivers.contract.InjectedFaults;
 import io.skep.drivers.contract.MockCloud;
-import io.skep.drivers.contract.SimulatedTime;
 import io.skep.plans.apply.Pace;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -36,12 +34,13 @@ import org.jspecify.annotations.Nullable;
  * the project {@code acme}. Like the real service, it validates requests strictly and completes operations
  * asynchronously. Requests are handled one at a time.
  */
-public final class FakeCompute implements MockCloud, CloudFaults {
+public final class FakeCompute implements MockCloud {
 
     private static final String PROJECT_PATH = "/compute/v1/projects/acme/";
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
-    final FakeInstances instances = new FakeInstances();
+    final InjectedFaults faults = new InjectedFaults(Duration.ZERO, InjectedFaults.Token.RENEWABLE);
+    final FakeInstances instances = new FakeInstances(faults);
     final FakeFirewalls firewalls = new FakeFirewalls();
     final FakeComputeOperations operations = new FakeComputeOperations();
 
@@ -56,24 +55,16 @@ public final class FakeCompute implements MockCloud, CloudFaults {
 
     final FakeComputeReads reads = new FakeComputeReads(this);
 
-    /** If set, the error code and message with which the creation of every instance fails. */
-    String @Nullable [] shortage;
-
-    /** Counts down with each mutating request. The one that brings it to zero is executed, but gets no response. */
-    private int dropResponseCountdown;
-
-    private boolean responseWasLost;
     private @Nullable Guests guests;
     private final Set<String> guestNames = new HashSet<>();
 
     /** The calls to the guests that the current request causes. They run after the lock is released. */
     private final List<Runnable> guestCalls = new ArrayList<>();
 
-    private final SimulatedTime time = new SimulatedTime();
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final List<HttpServer> servers = new ArrayList<>();
     private final String endpoint = openEndpoint(new AtomicInteger(UNLIMITED));
-    final FakeGoogleLogin login = new FakeGoogleLogin(endpoint);
+    final FakeGoogleLogin login = new FakeGoogleLogin(endpoint, faults);
 
     public FakeCompute() {}
 
@@ -198,70 +189,6 @@ public final class FakeCompute implements MockCloud, CloudFaults {
     }
 
     @Override
-    public synchronized Duration throttle(int requests) {
-        queuedErrors.addAll(Collections.nCopies(
-                requests, new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded")));
-        return Duration.ZERO;
-    }
-
-    @Override
-    public Duration waited() {
-        return time.slept();
-    }
-
-    @Override
-    public synchronized void paginate() {
-        reads.paginated = true;
-    }
-
-    @Override
-    public synchronized void lagReads(int count) {
-        reads.laggingReads = count;
-    }
-
-    @Override
-    public synchronized boolean expireTokenAfter(int requests) {
-        login.requestsUntilExpiry = requests;
-        return true;
-    }
-
-    @Override
-    public synchronized void exhaustCapacity() {
-        shortage = new String[] {"ZONE_RESOURCE_POOL_EXHAUSTED", "The zone does not have enough resources available."};
-    }
-
-    @Override
-    public synchronized void exhaustQuota() {
-        shortage = new String[] {"QUOTA_EXCEEDED", "Quota 'CPUS' exceeded. Limit: 8.0 in region europe-west1."};
-    }
-
-    @Override
-    public synchronized void loseResponseTo(int mutation) {
-        dropResponseCountdown = mutation;
-        responseWasLost = false;
-    }
-
-    @Override
-    public synchronized boolean responseWasLost() {
-        return responseWasLost;
-    }
-
-    @Override
-    public synchronized void changeAddressOnStart() {
-        instances.changesAddressOnStart = true;
-    }
-
-    @Override
-    public synchronized void clear() {
-        queuedErrors.clear();
-        reads.clearFaults();
-        login.requestsUntilExpiry = -1;
-        shortage = null;
-        dropResponseCountdown = 0;
-        instances.changesAddressOnStart = false;
-    }
-
-    @Override
     public void close() {
         servers.forEach(server -> server.stop(0));
         executor.close();
@@ -314,9 +241,7 @@ public final class FakeCompute implements MockCloud, CloudFaults {
             response = new FakeComputeException(501, "notImplemented", method + " " + path + ": " + e).body();
         }
         if (mutating
-                && (--dropResponseCountdown == 0
-                        || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
-            responseWasLost = true;
+                && (faults.losesResponse() || (remaining.get() != UNLIMITED && remaining.decrementAndGet() == 0))) {
             return Optional.empty();
         }
         return Optional.of(new Reply(status, response.toString()));
@@ -333,6 +258,9 @@ public final class FakeCompute implements MockCloud, CloudFaults {
     }
 
     private JsonObject handle(String method, String path, Map<String, String> query, String body, boolean mutating) {
+        if (faults.throttles()) {
+            throw new FakeComputeException(403, "rateLimitExceeded", "Rate Limit Exceeded");
+        }
         if (!queuedErrors.isEmpty()) {
             throw queuedErrors.remove();
         }
@@ -367,12 +295,12 @@ public final class FakeCompute implements MockCloud, CloudFaults {
         return new GoogleDriver(environment(), new Pace() {
             @Override
             public Instant now() {
-                return time.instant();
+                return faults.time.instant();
             }
 
             @Override
             public void pause(Duration duration) {
-                time.sleep(duration);
+                faults.time.sleep(duration);
             }
         });
     }

@@ -50,9 +50,13 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         requireAbsent(target, compute.instances.byPath);
         compute.instances.add(baseUrl, zone, body);
         compute.instances.byPath.put(target, body);
-        compute.reads.recordCreation(target);
-        if (compute.shortage != null) {
-            compute.operations.nextFailure = compute.shortage;
+        compute.faults.created(target);
+        if (compute.faults.isOutOfCapacity()) {
+            compute.operations.nextFailure =
+                    new String[] {"ZONE_RESOURCE_POOL_EXHAUSTED", "The zone does not have enough resources available."};
+        } else if (compute.faults.isOverQuota()) {
+            compute.operations.nextFailure =
+                    new String[] {"QUOTA_EXCEEDED", "Quota 'CPUS' exceeded. Limit: 8.0 in region europe-west1."};
         }
         if (compute.operations.nextFailure == null) {
             compute.bootGuest(body);
@@ -70,7 +74,7 @@ record FakeComputeMutations(FakeCompute compute, String baseUrl) {
         requireAbsent(target, compute.firewalls.byPath);
         compute.firewalls.add(baseUrl, body);
         compute.firewalls.byPath.put(target, body);
-        compute.reads.recordCreation(target);
+        compute.faults.created(target);
         return startOperation("global", target, "insert", () -> {}, () -> compute.firewalls.byPath.remove(target));
     }
 

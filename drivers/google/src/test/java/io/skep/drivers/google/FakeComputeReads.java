@@ -3,7 +3,6 @@ package io.skep.drivers.google;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,10 +23,6 @@ final class FakeComputeReads {
             "acme/regions/europe-west1/addresses/front", "{address: '192.0.2.44'}",
             "acme/regions/europe-west1/routers", "{}"));
 
-    boolean paginated;
-    int laggingReads;
-
-    private final Map<String, Integer> remainingOmissions = new HashMap<>();
     private final FakeCompute compute;
 
     FakeComputeReads(FakeCompute compute) {
@@ -39,16 +34,6 @@ final class FakeComputeReads {
                     .forEach((name, architecture) -> catalog.put(
                             path + "/" + name, "{name: '" + name + "', architecture: '" + architecture + "'}"));
         }
-    }
-
-    void recordCreation(String path) {
-        remainingOmissions.put(path, laggingReads);
-    }
-
-    void clearFaults() {
-        paginated = false;
-        laggingReads = 0;
-        remainingOmissions.clear();
     }
 
     /** Reads the resource or list at a path after {@code projects/}. */
@@ -73,20 +58,16 @@ final class FakeComputeReads {
         }
         String instancePath = relativePath.replaceFirst("/getGuestAttributes$", "");
         JsonObject instance = compute.instances.byPath.get(instancePath);
-        if (instance == null || omit(instancePath)) {
+        if (instance == null || compute.faults.omits(instancePath)) {
             throw FakeComputeException.notFound("projects/" + path);
         }
         return relativePath.equals(instancePath) ? instance : compute.instances.guestAttributes(instance);
     }
 
-    private boolean omit(String path) {
-        return remainingOmissions.merge(path, -1, Integer::sum) >= 0;
-    }
-
     private JsonArray visible(Map<String, JsonObject> resources) {
         JsonArray items = new JsonArray();
         resources.forEach((path, resource) -> {
-            if (!omit(path)) {
+            if (!compute.faults.omits(path)) {
                 items.add(resource);
             }
         });
@@ -95,6 +76,7 @@ final class FakeComputeReads {
 
     /** Returns the requested page. With pagination, an empty page precedes each page of one item. */
     private JsonObject page(JsonArray all, Map<String, String> query) {
+        boolean paginated = compute.faults.isPaginated();
         JsonObject list = new JsonObject();
         JsonArray items = paginated ? new JsonArray() : all;
         int number = Integer.parseInt(query.getOrDefault("pageToken", "0"));

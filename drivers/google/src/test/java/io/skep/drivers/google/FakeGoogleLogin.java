@@ -1,6 +1,7 @@
 package io.skep.drivers.google;
 
 import com.google.gson.JsonObject;
+import io.skep.drivers.contract.InjectedFaults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,13 +25,12 @@ final class FakeGoogleLogin implements AutoCloseable {
     /** Whether the key has been revoked. */
     volatile boolean revoked;
 
-    /** The number of API requests after which all issued tokens expire, or a negative number for never. */
-    int requestsUntilExpiry = -1;
-
+    private final InjectedFaults faults;
     private final Set<String> validHeaders = new HashSet<>();
     private int issuedTokens;
 
-    FakeGoogleLogin(String serverUrl) {
+    FakeGoogleLogin(String serverUrl, InjectedFaults faults) {
+        this.faults = faults;
         JsonObject key = new JsonObject();
         key.addProperty("type", "service_account");
         key.addProperty("project_id", "acme");
@@ -61,7 +61,7 @@ final class FakeGoogleLogin implements AutoCloseable {
     }
 
     void authenticate(@Nullable String header) {
-        if (requestsUntilExpiry >= 0 && requestsUntilExpiry-- == 0) {
+        if (faults.expiresToken()) {
             validHeaders.clear();
         }
         if (!validHeaders.contains(header)) {

@@ -3,6 +3,7 @@ package io.skep.drivers.google;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.skep.drivers.contract.InjectedFaults;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,9 +29,12 @@ final class FakeInstances {
     /** Whether the mock reports the end of a first boot itself, as it does if no guest runs the script. */
     boolean simulatesFirstBoot = true;
 
-    boolean changesAddressOnStart;
-
+    private final InjectedFaults faults;
     private int sequence;
+
+    FakeInstances(InjectedFaults faults) {
+        this.faults = faults;
+    }
 
     /** Returns the instances that match a list filter, by path. */
     Map<String, JsonObject> matching(String filter) {
@@ -148,7 +152,7 @@ final class FakeInstances {
 
     /** Gives a starting instance another ephemeral address, if that fault is active. */
     void renewAddress(JsonObject instance) {
-        if (changesAddressOnStart) {
+        if (faults.changesAddressOnStart()) {
             sequence++;
             setPublicAddress(instance, "203.0.113." + sequence);
         }

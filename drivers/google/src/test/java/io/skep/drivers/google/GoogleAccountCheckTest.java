@@ -58,7 +58,7 @@ class GoogleAccountCheckTest {
 
     @Test
     void names_the_project_after_reading_every_page() throws Exception {
-        compute.paginate();
+        compute.faults.paginate();
         assertThat(check(Map.of("zone", Values.text("europe-west1-d"))))
                 .isEqualTo(new CloudAccount("Google Cloud project acme", List.of()));
     }

@@ -41,7 +41,7 @@ class GoogleDriverTest extends PoweredContract {
 
     @Override
     protected Optional<CloudFaults> faults() {
-        return Optional.of(compute);
+        return Optional.of(compute.faults);
     }
 
     /**
@@ -117,7 +117,7 @@ class GoogleDriverTest extends PoweredContract {
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
 
         for (int lostResponse = 1; lostResponse <= requests; lostResponse++) {
-            compute.loseResponseTo(lostResponse);
+            compute.faults.loseResponseTo(lostResponse);
             assertThat(driver().create(sites().site(settings()), sites().tag("alpha"))
                             .ready())
                     .isTrue();

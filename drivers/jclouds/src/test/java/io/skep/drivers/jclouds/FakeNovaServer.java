@@ -2,11 +2,13 @@ package io.skep.drivers.jclouds;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.skep.drivers.contract.InjectedFaults;
 import io.skep.drivers.contract.MockCloud;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +75,7 @@ public final class FakeNovaServer implements MockCloud {
     /** The method and path of every request. */
     final List<String> requestLines = new CopyOnWriteArrayList<>();
 
-    final FakeNovaFaults faults = new FakeNovaFaults();
+    final InjectedFaults faults = new InjectedFaults(Duration.ofSeconds(7), InjectedFaults.Token.RENEWABLE);
 
     private volatile Optional<Guests> guests = Optional.empty();
     private final AtomicInteger tokenCounter = new AtomicInteger();
@@ -140,8 +142,7 @@ public final class FakeNovaServer implements MockCloud {
                 byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().add("X-Subject-Token", "token" + tokenCounter.get());
                 if (reply.status() == 429) {
-                    exchange.getResponseHeaders()
-                            .add("Retry-After", Long.toString(FakeNovaFaults.RETRY_AFTER.toSeconds()));
+                    exchange.getResponseHeaders().add("Retry-After", Long.toString(faults.retryAfter.toSeconds()));
                 }
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
                 exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
@@ -167,7 +168,7 @@ public final class FakeNovaServer implements MockCloud {
             return Reply.fault(401, "error", "The request you have made requires authentication.");
         }
         Reply reply = handle(requestLine, marker, body);
-        return !requestLine.startsWith("GET") && faults.dropsResponse() ? new Reply(0, "") : reply;
+        return !requestLine.startsWith("GET") && faults.losesResponse() ? new Reply(0, "") : reply;
     }
 
     /** Like Nova, links to a next page whenever this one is full, so the last page is empty. */
@@ -176,9 +177,9 @@ public final class FakeNovaServer implements MockCloud {
         ArrayNode page = reply.putArray(field);
         for (JsonNode item : items) {
             String id = item.path("id").asString();
-            if (id.compareTo(marker) > 0 && faults.shows(id)) {
+            if (id.compareTo(marker) > 0 && !faults.omits(id)) {
                 page.add(item);
-                if (faults.paged) {
+                if (faults.isPaginated()) {
                     reply.putArray(field + "_links")
                             .addObject()
                             .put("rel", "next")
@@ -246,14 +247,14 @@ public final class FakeNovaServer implements MockCloud {
                         .anyMatch(value -> value.asString().length() > 255)) {
             return Reply.fault(400, "badRequest", "Invalid input: too long");
         }
-        if (faults.overQuota) {
+        if (faults.isOverQuota()) {
             return Reply.fault(
                     403, "forbidden", "Quota exceeded for instances: Requested 1, but already used 10 of 10 instances");
         }
         createRequests.add(request);
         ObjectNode server = add(request.path("name").asString()).set("metadata", request.path("metadata"));
         faults.created(server.path("id").asString());
-        if (faults.outOfCapacity) {
+        if (faults.isOutOfCapacity()) {
             server.put("status", "ERROR")
                     .putObject("fault")
                     .put("code", 500)
@@ -285,7 +286,7 @@ public final class FakeNovaServer implements MockCloud {
     private Reply handleServerRequest(String requestLine, JsonNode body) {
         String id = requestLine.replaceFirst(".* /servers/([^/]+).*", "$1");
         ObjectNode server = servers.get(id);
-        if (server == null || (requestLine.startsWith("GET") && !faults.shows(id))) {
+        if (server == null || (requestLine.startsWith("GET") && faults.omits(id))) {
             return Reply.fault(404, "itemNotFound", id + " could not be found.");
         }
         return switch (requestLine.replace(id, "*")) {
