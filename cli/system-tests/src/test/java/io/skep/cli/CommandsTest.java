@@ -11,12 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the core commands from the command line against an in-memory fleet, and checks their output and exit codes. */
-class CommandsTest {
+class CommandsTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -27,18 +25,13 @@ class CommandsTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    CommandsTest() {
+        super(TOPOLOGY);
     }
 
     @Test
     void validate_counts_the_resources_of_a_valid_topology() {
-        Result result = cli.run("validate");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "validate");
         assertThat(result.out()).isEqualTo("The topology is valid. It has 2 things.\n");
     }
 
@@ -46,9 +39,7 @@ class CommandsTest {
     void validate_reports_every_error_with_its_line_and_creates_no_state() {
         cli.write("main.hcl", "thing \"a\" {\n  colour = \"red\"\n}\nthing \"b\" { from = thing.c.id }\n");
 
-        Result result = cli.run("validate");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "validate");
         assertThat(result.err())
                 .contains("on main.hcl line 2, in thing \"a\":\n   2:   colour = \"red\"\n        ^^^^^^\n")
                 .contains("Did you mean \"color\"?")
@@ -60,9 +51,7 @@ class CommandsTest {
     void validate_reports_errors_as_json() {
         cli.write("main.hcl", "thing \"a\" {\n  colour = \"red\"\n}\n");
 
-        Result result = cli.run("validate", "-json");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "validate", "-json");
         assertThat(result.out())
                 .startsWith("{\"format_version\":\"1.0\",\"valid\":false,\"error_count\":1,\"warning_count\":0,"
                         + "\"diagnostics\":[{\"severity\":\"error\",\"summary\":\"Unknown attribute\"");
@@ -72,17 +61,13 @@ class CommandsTest {
     void validate_reports_a_dependency_cycle() {
         cli.write("main.hcl", "thing \"a\" { depends_on = [thing.b] }\nthing \"b\" { depends_on = [thing.a] }\n");
 
-        Result result = cli.run("validate");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "validate");
         assertThat(result.err()).contains("thing.a (main.hcl:1:1)", "thing.b (main.hcl:2:1)");
     }
 
     @Test
     void plan_shows_the_changes_without_applying_them() {
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "plan");
         assertThat(result.out()).isEqualTo("""
                         Refreshed 2 resources in 0.0s.
                         Resource actions are indicated with the following symbols:
@@ -119,9 +104,7 @@ class CommandsTest {
         assertThat(cli.run("plan", "-detailed-exitcode").exit()).isEqualTo(2);
         cli.run("apply", "-auto-approve");
 
-        Result result = cli.run("plan", "-detailed-exitcode");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "plan", "-detailed-exitcode");
         assertThat(result.out())
                 .isEqualTo("Refreshed 2 resources in 0.0s.\nNo changes. The cluster matches the topology.\n");
     }
@@ -170,9 +153,7 @@ class CommandsTest {
                 .endsWith("Saved the plan. To perform exactly these actions, run:\n  skep -chdir=HERE apply p.plan\n");
         Files.delete(cli.file("main.hcl"));
 
-        Result result = cli.run("apply", "p.plan");
-
-        assertThat(result.exit()).isZero();
+        cli.expect(0, "apply", "p.plan");
         assertThat(cli.fleet.objects()).hasSize(2);
     }
 
@@ -181,9 +162,7 @@ class CommandsTest {
         cli.run("plan", "-out=p.plan");
         cli.run("apply", "-auto-approve");
 
-        Result result = cli.run("apply", "p.plan");
-
-        assertThat(result.exit()).isEqualTo(5);
+        Result result = cli.expect(5, "apply", "p.plan");
         assertThat(result.err()).startsWith("Error: The plan is stale");
     }
 
@@ -191,9 +170,7 @@ class CommandsTest {
     void a_failed_step_keeps_completed_steps_and_shows_how_to_resume() {
         cli.fleet.fail("make thing.b", 1);
 
-        Result result = cli.run("apply", "-auto-approve");
-
-        assertThat(result.exit()).isEqualTo(6);
+        Result result = cli.expect(6, "apply", "-auto-approve");
         assertThat(result.out())
                 .contains("thing.b: Make thing.b: failed after 0.0s\n  fleet: make thing.b was refused\n")
                 .endsWith("""
@@ -209,9 +186,7 @@ class CommandsTest {
     void a_plan_that_violates_an_invariant_exits_with_8() {
         cli.write("main.hcl", "thing \"square\" {}\n");
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isEqualTo(8);
+        Result result = cli.expect(8, "plan");
         assertThat(result.err()).contains("Error: An invariant would be violated\n\nthing.square is a square.");
     }
 
@@ -220,8 +195,7 @@ class CommandsTest {
         cli.run("plan");
         var store = new LocalStateStore(cli.file(".skep"), new ResourceTypes(java.util.List.of()), Pace.real());
         try (var _ = store.lock("a test", Duration.ZERO)) {
-            Result result = cli.run("plan");
-            assertThat(result.exit()).isEqualTo(4);
+            Result result = cli.expect(4, "plan");
             assertThat(result.err()).contains("a test");
             assertThat(cli.run("plan", "-lock=false").exit()).isZero();
         }
@@ -246,9 +220,7 @@ class CommandsTest {
         assertThat(cli.run("plan", "-target", "thing.a").out()).contains("Plan: 1 to add");
         assertThat(cli.run("plan", "-target=thing.b").out()).contains("Plan: 2 to add");
 
-        Result result = cli.run("plan", "-target=thing.x");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "plan", "-target=thing.x");
         assertThat(result.err()).contains("No resource in the topology or the state matches thing.x.");
     }
 
@@ -263,8 +235,7 @@ class CommandsTest {
                 .contains("\"filed\"");
         assertThat(cli.run("plan", "-var=c=first", "-var", "c=second").out()).contains("\"second\"");
         assertThat(cli.run("plan", "-var", "c").exit()).isEqualTo(1);
-        Result missing = cli.run("plan");
-        assertThat(missing.exit()).isEqualTo(1);
+        Result missing = cli.expect(1, "plan");
         assertThat(missing.err()).contains("SKEP_VAR_c");
     }
 
@@ -309,8 +280,7 @@ class CommandsTest {
                 """);
         cli.run("plan", "-out=p.plan", "-var=p=right-secret");
 
-        Result withoutVariable = cli.run("apply", "p.plan");
-        assertThat(withoutVariable.exit()).isEqualTo(1);
+        Result withoutVariable = cli.expect(1, "apply", "p.plan");
         assertThat(withoutVariable.err()).contains("sensitive variable \"p\"");
         assertThat(cli.run("apply", "p.plan", "-var=p=wrong-secret").exit()).isEqualTo(5);
         assertThat(cli.run("apply", "p.plan", "-var=p=right-secret").exit()).isZero();
@@ -372,8 +342,7 @@ class CommandsTest {
         assertThat(planOutput).contains(showOutput.strip());
         assertThat(cli.run("show", "-json", "p.plan").out())
                 .contains("\"resource_changes\":[{\"address\":\"thing.a\"", "\"prior_state\":", "\"applyable\":true");
-        Result missing = cli.run("show", "q.plan");
-        assertThat(missing.exit()).isEqualTo(1);
+        Result missing = cli.expect(1, "show", "q.plan");
         assertThat(missing.err()).contains("q.plan");
     }
 
@@ -385,8 +354,7 @@ class CommandsTest {
         assertThat(cli.run("output", "first").out()).isEqualTo("\"id1\"\n");
         assertThat(cli.run("output", "-raw", "first").out()).isEqualTo("id1");
         assertThat(cli.run("output", "-json").out()).isEqualTo("{\"first\":{\"sensitive\":false,\"value\":\"id1\"}}\n");
-        Result mistyped = cli.run("output", "frist");
-        assertThat(mistyped.exit()).isEqualTo(1);
+        Result mistyped = cli.expect(1, "output", "frist");
         assertThat(mistyped.err()).contains("Did you mean \"first\"?");
     }
 
@@ -398,17 +366,14 @@ class CommandsTest {
         assertThat(cli.run("state", "list", "thing.b").out()).isEqualTo("thing.b\n");
         assertThat(cli.run("state", "show", "thing.a").out())
                 .startsWith("# thing.a\nthing \"a\" {\n    color = \"red\"\n");
-        Result mistyped = cli.run("state", "show", "thing.aa");
-        assertThat(mistyped.exit()).isEqualTo(1);
+        Result mistyped = cli.expect(1, "state", "show", "thing.aa");
         assertThat(mistyped.err()).contains("Did you mean thing.a?");
         assertThat(cli.run("state").exit()).isEqualTo(1);
     }
 
     @Test
     void apply_with_json_streams_json_lines() {
-        Result result = cli.run("apply", "-auto-approve", "-json");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "apply", "-auto-approve", "-json");
         assertThat(result.out().lines())
                 .allMatch(line -> line.startsWith("{\"@level\":"))
                 .extracting(line -> line.replaceAll(".*\"type\":\"(\\w+)\".*", "$1"))
@@ -435,9 +400,7 @@ class CommandsTest {
         cli.run("plan", "-out=p.plan");
         cli.run("apply", "-auto-approve");
 
-        Result result = cli.run("apply", "-json", "p.plan");
-
-        assertThat(result.exit()).isEqualTo(5);
+        Result result = cli.expect(5, "apply", "-json", "p.plan");
         assertThat(result.out())
                 .contains(
                         "\"type\":\"diagnostic\",\"diagnostic\":{\"severity\":\"error\",\"summary\":\"The plan is stale");

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep console}, which evaluates one expression per line of input. */
-class ConsoleTest {
+class ConsoleTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -23,11 +20,8 @@ class ConsoleTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    ConsoleTest() {
+        super(TOPOLOGY);
     }
 
     @Test

@@ -7,14 +7,11 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.EscapingWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that text from a topology, a host or the command line cannot send control sequences to the terminal. */
-class ControlCharactersTest {
+class ControlCharactersTest extends FakeFleetFixture {
 
     private static final String TOPOLOGY = """
             thing "a" {
@@ -24,11 +21,8 @@ class ControlCharactersTest {
             output "text" { value = "\\u001b[2J\\nx" }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    ControlCharactersTest() {
+        super(TOPOLOGY);
     }
 
     private void assertEscaped(String... arguments) {

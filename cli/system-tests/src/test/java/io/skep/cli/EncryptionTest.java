@@ -10,20 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the encryption of states and saved plans from the command line. */
-class EncryptionTest {
+class EncryptionTest extends FakeFleetFixture {
     private static final String TOPOLOGY = "skep { name = \"shop\" }\nthing \"a\" { color = \"canary\" }\n";
     private static final String PASSPHRASE_VARIABLE = "SKEP_STATE_PASSPHRASE";
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    EncryptionTest() {
+        super(TOPOLOGY);
     }
 
     /** Returns the concatenated content of all files in {@code .skep}. */
@@ -176,9 +171,7 @@ class EncryptionTest {
             cli.write(
                     "main.hcl", "locals { x = 1 }\nskep {\n state {\n" + testCase.get(0) + "\n }\n}\nthing \"a\" {}\n");
 
-            Result result = cli.run("plan");
-
-            assertThat(result.exit()).as(testCase.get(0)).isEqualTo(1);
+            Result result = cli.expect(1, "plan");
             assertThat(result.err())
                     .as(testCase.get(0))
                     .contains(testCase.get(1))
@@ -201,9 +194,7 @@ class EncryptionTest {
     void warns_if_enforced_is_not_a_bool() {
         cli.write("main.hcl", "skep {\n state {\n encryption { enforced = \"yes\" }\n }\n}\nthing \"a\" {}\n");
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        Result result = cli.expect(0, "plan");
         assertThat(result.out() + result.err()).containsOnlyOnce("Encryption is not enforced.");
     }
 }

@@ -13,20 +13,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Triggers each exit code in docs/reference/exit-codes.md the way a user would. {@link SignalsTest} covers
  * interruption.
  */
-class ExitCodesTest {
-    private FakeFleetCli cli;
+class ExitCodesTest extends FakeFleetFixture {
 
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    ExitCodesTest() {
+        super("thing \"a\" { color = \"red\" }\n");
     }
 
     @Test
@@ -56,9 +52,7 @@ class ExitCodesTest {
     void exits_with_4_when_the_state_is_locked() throws InterruptedException {
         cli.run("apply", "-auto-approve");
         try (StateLock _ = cli.lock()) {
-            Result result = cli.run("apply", "-auto-approve");
-
-            assertThat(result.exit()).isEqualTo(4);
+            cli.expect(4, "apply", "-auto-approve");
         }
     }
 
@@ -99,9 +93,7 @@ class ExitCodesTest {
     void exits_with_70_for_an_error_that_picocli_does_not_catch() {
         cli.injectError(new NoClassDefFoundError("Screen"));
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isEqualTo(70);
+        Result result = cli.expect(70, "plan");
         assertThat(result.err()).contains("bug in skep", "NoClassDefFoundError: Screen");
     }
 }

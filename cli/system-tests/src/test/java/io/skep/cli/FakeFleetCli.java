@@ -1,9 +1,10 @@
 package io.skep.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.config.BlockType;
@@ -22,10 +23,7 @@ import io.skep.plans.remote.Looking;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,30 +75,25 @@ final class FakeFleetCli {
         return runWithInput("", args);
     }
 
+    /** Runs a command that must end with the exit code. */
+    Result expect(int exitCode, String... args) {
+        Result result = run(args);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return result;
+    }
+
     /** Runs a command with the given standard input. */
     Result runWithInput(String input, String... args) {
         return runWithInput(input.getBytes(StandardCharsets.UTF_8), args);
     }
 
     Result runWithInput(byte[] input, String... args) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        CommandContext context = new CommandContext(
-                new ByteArrayInputStream(input),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                environment,
-                _ -> Terminal.NONE,
-                clock,
-                this::components);
-        List<String> commandLine = new java.util.ArrayList<>(List.of("-chdir=" + directory));
-        commandLine.addAll(List.of(args));
-        int exit = Main.run(commandLine, context);
-        return new Result(exit, maskDirectory(out), maskDirectory(err));
+        RunResult result = new CommandRunner(directory, environment, clock, this::components).runWithInput(input, args);
+        return new Result(result.exit(), maskDirectory(result.out()), maskDirectory(result.err()));
     }
 
-    private String maskDirectory(StringWriter text) {
-        return text.toString().replace(directory.toString(), "HERE");
+    private String maskDirectory(String text) {
+        return text.replace(directory.toString(), "HERE");
     }
 
     /** Acquires the state lock, as another run would. */

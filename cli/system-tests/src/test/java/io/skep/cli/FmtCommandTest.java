@@ -8,23 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class FmtCommandTest {
+class FmtCommandTest extends FakeFleetFixture {
     private static final String UNFORMATTED = "a=1\nbbb =   2\n";
     private static final String FORMATTED = "a   = 1\nbbb = 2\n";
-
-    @TempDir
-    private Path directory;
-
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp() {
-        cli = new FakeFleetCli(directory);
-    }
 
     @Test
     void formats_the_files_in_the_directory_and_lists_those_that_changed() throws IOException {

@@ -54,14 +54,11 @@ class GitModulesTest {
     }
 
     private String succeed(String... arguments) {
-        Result result = cli.run(arguments);
-        assertThat(result.exit()).as(result.err()).isZero();
-        return result.out();
+        return cli.expect(0, arguments).out();
     }
 
     private String fail(String... arguments) {
-        Result result = cli.run(arguments);
-        assertThat(result.exit()).as(result.out()).isEqualTo(1);
+        Result result = cli.expect(1, arguments);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 

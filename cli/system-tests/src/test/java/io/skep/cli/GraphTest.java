@@ -3,13 +3,10 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep graph}, which renders the dependency graph. */
-class GraphTest {
+class GraphTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -20,11 +17,8 @@ class GraphTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    GraphTest() {
+        super(TOPOLOGY);
     }
 
     @Test
@@ -75,9 +69,7 @@ class GraphTest {
     void does_not_render_an_invalid_topology() {
         cli.write("main.hcl", "thing \"a\" { colour = 1 }\n");
 
-        Result result = cli.run("graph");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "graph");
         assertThat(result.out()).isEmpty();
         assertThat(result.err()).contains("colour");
     }

@@ -5,19 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code skep history}. {@link SignalsTest} covers runs that are still running, interrupted or killed. */
-class HistoryTest {
+class HistoryTest extends FakeFleetFixture {
 
     private static final String THINGS = """
             thing "a" { color = "canary-red" }
@@ -25,18 +23,17 @@ class HistoryTest {
             """;
     private static final String NAMED = "skep { name = \"shop\" }\n" + THINGS;
 
-    private FakeFleetCli cli;
+    HistoryTest() {
+        super(NAMED);
+    }
 
     @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", NAMED);
+    void setUp() {
         cli.setEnvironment("SKEP_ACTOR", "ann");
     }
 
     private String succeed(String... args) {
-        Result result = cli.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out();
+        return cli.expect(0, args).out();
     }
 
     /** Returns a line for each run, with its changes. */
@@ -152,8 +149,7 @@ class HistoryTest {
         assertThat(runs()).hasSize(2).allMatch(run -> run.contains(" ann "));
         assertThat(cli.file(".skep/state/run-1.json")).content().doesNotContain("thing.a");
         cli.setEnvironment("SKEP_STATE_PASSPHRASE", "");
-        Result withoutKey = cli.run("history");
-        assertThat(withoutKey.exit()).isEqualTo(1);
+        Result withoutKey = cli.expect(1, "history");
         assertThat(withoutKey.err()).contains("passphrase");
     }
 

@@ -41,8 +41,7 @@ class InitProvidersTest {
     }
 
     private String run(int exit, String... arguments) {
-        Result result = cli.run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
+        Result result = cli.expect(exit, arguments);
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 

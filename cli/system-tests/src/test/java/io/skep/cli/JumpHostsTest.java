@@ -3,18 +3,12 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -213,17 +207,9 @@ class JumpHostsTest {
     }
 
     private int run(String... args) {
-        CommandContext context = new CommandContext(
-                new ByteArrayInputStream(new byte[0]),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                Map.of("PATH", directory.resolve("bin").toString(), "SKEP_VAR_gate_password", "correct horse"),
-                _ -> Terminal.NONE,
-                new FakePace(),
-                Components::real);
-        List<String> commandLine = new ArrayList<>(List.of("-chdir=" + directory));
-        commandLine.addAll(List.of(args));
-        return Main.run(commandLine, context);
+        Map<String, String> environment =
+                Map.of("PATH", directory.resolve("bin").toString(), "SKEP_VAR_gate_password", "correct horse");
+        return new CommandRunner(directory, environment, new FakePace(), Components::real).run(out, err, args);
     }
 
     /** Returns the settings that the system's ssh resolves for a host from the generated configuration. */

@@ -4,28 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the effect of {@code lifecycle} and {@code check} blocks on plan and apply. */
-class LifecycleBlocksTest {
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory);
-    }
-
-    private Result applyTopology(String topology) {
-        cli.write("main.hcl", topology);
-        return cli.run("apply", "-auto-approve");
-    }
-
-    private void assertNoChanges() {
-        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
-    }
+class LifecycleBlocksTest extends FakeFleetFixture {
 
     @Test
     void prevent_destroy_blocks_destruction_and_replacement() {
@@ -39,8 +21,7 @@ class LifecycleBlocksTest {
                 """;
         applyTopology(protectedTopology);
 
-        Result destroy = cli.run("destroy", "-auto-approve");
-        assertThat(destroy.exit()).isEqualTo(1);
+        Result destroy = cli.expect(1, "destroy", "-auto-approve");
         assertThat(destroy.err()).contains("Resource cannot be destroyed", "thing.a", "main.hcl:4:3");
         assertThat(applyTopology(protectedTopology.replace("small", "large")).err())
                 .contains("Resource cannot be destroyed");
@@ -208,15 +189,12 @@ class LifecycleBlocksTest {
                 """;
         cli.write("main.hcl", topology);
 
-        Result plan = cli.run("plan", "-out=p");
-        assertThat(plan.exit()).isZero();
+        Result plan = cli.expect(0, "plan", "-out=p");
         assertThat(plan.out()).contains("check.now").contains("one is small").doesNotContain("check.later");
         assertThat(cli.run("show", "-json", "p").out())
                 .contains("\"name\":\"now\",\"to_display\":\"check.now\"},\"status\":\"fail\"")
                 .contains("\"name\":\"later\",\"to_display\":\"check.later\"},\"status\":\"unknown\"");
-        Result apply = cli.run("apply", "p");
-
-        assertThat(apply.exit()).isZero();
+        Result apply = cli.expect(0, "apply", "p");
         assertThat(apply.out()).contains("check.later").contains("a is id1");
         assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
     }

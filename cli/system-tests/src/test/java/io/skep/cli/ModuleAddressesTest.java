@@ -5,22 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that a module address selects all resources in the module: in options, in {@code moved} and {@code removed}
  * blocks, and in {@code skep state} commands.
  */
-class ModuleAddressesTest {
-    private FakeFleetCli cli;
+class ModuleAddressesTest extends FakeFleetFixture {
 
     @BeforeEach
-    void writeModuleWithTwoResources(@TempDir Path directory) throws IOException {
-        cli = new FakeFleetCli(directory);
+    void writeModuleWithTwoResources() throws IOException {
         Files.createDirectories(directory.resolve("pair"));
         cli.write("pair/main.hcl", """
                 variable "name" {}
@@ -43,11 +39,6 @@ class ModuleAddressesTest {
 
     private static String movedBlock(String from, String to) {
         return "moved {\n  from = %s\n  to = %s\n}\n".formatted(from, to);
-    }
-
-    private Result applyTopology(String topology) {
-        cli.write("main.hcl", topology);
-        return cli.run("apply", "-auto-approve");
     }
 
     private List<String> listState(String address) {

@@ -3,18 +3,9 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class OutputPreconditionsTest {
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory);
-    }
+class OutputPreconditionsTest extends FakeFleetFixture {
 
     private void writeTopology(String condition) {
         cli.write("main.hcl", """
@@ -33,9 +24,7 @@ class OutputPreconditionsTest {
     void a_failed_precondition_stops_the_plan() {
         writeTopology("1 > 2");
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "plan");
         assertThat(result.err()).contains("Precondition failed").contains("output.id (main.hcl:5:21): It is not so.");
     }
 
@@ -51,9 +40,7 @@ class OutputPreconditionsTest {
     void a_deferred_precondition_is_reported_after_apply_and_stops_the_next_plan() {
         writeTopology("thing.a.id == \"never\"");
 
-        Result applied = cli.run("apply", "-auto-approve");
-
-        assertThat(applied.exit()).as(applied.err()).isZero();
+        Result applied = cli.expect(0, "apply", "-auto-approve");
         assertThat(applied.out()).contains("It is not so.");
         assertThat(cli.run("plan").err()).contains("output.id (main.hcl:5:21): It is not so.");
     }

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the planning modes and the options that limit a plan to some resources. */
-class PlanModesTest {
+class PlanModesTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -29,15 +26,8 @@ class PlanModesTest {
             }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
-    }
-
-    private void assertNoChanges() {
-        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
+    PlanModesTest() {
+        super(TOPOLOGY);
     }
 
     @Test
@@ -71,9 +61,7 @@ class PlanModesTest {
 
     @Test
     void target_and_exclude_are_mutually_exclusive() {
-        Result result = cli.run("plan", "-target=thing.a", "-exclude=thing.b");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "plan", "-target=thing.a", "-exclude=thing.b");
         assertThat(result.err()).contains("Incompatible -target and -exclude options");
     }
 
@@ -153,9 +141,7 @@ class PlanModesTest {
         cli.fleet.deleteExternally("thing.web[\"eu\"]");
         int operationCount = cli.fleet.operations().size();
 
-        Result plan = cli.run("plan", "-refresh-only", "-out=p", "-detailed-exitcode");
-
-        assertThat(plan.exit()).isEqualTo(2);
+        Result plan = cli.expect(2, "plan", "-refresh-only", "-out=p", "-detailed-exitcode");
         assertThat(plan.out())
                 .contains("# thing.a has changed", "~ color = \"red\" -> \"green\"")
                 .contains("# thing.web[\"eu\"] has been deleted")
@@ -189,9 +175,7 @@ class PlanModesTest {
         cli.fleet.changeExternally("thing.a", "color", Values.text("green"));
 
         assertThat(cli.run("plan", "-refresh=false", "-out=p").out()).contains("\"red\" -> \"pink\"");
-        Result result = cli.run("apply", "p");
-
-        assertThat(result.exit()).isEqualTo(5);
+        Result result = cli.expect(5, "apply", "p");
         assertThat(result.err()).contains("thing.a");
         assertThat(cli.run("apply", "-refresh=false", "-auto-approve").exit()).isEqualTo(5);
     }
@@ -212,17 +196,14 @@ class PlanModesTest {
         cli.run("apply", "-auto-approve");
         cli.fleet.setReachable("thing.b", false);
 
-        Result result = cli.run("destroy", "-refresh=false", "-auto-approve");
-
-        assertThat(result.exit()).isEqualTo(5);
+        cli.expect(5, "destroy", "-refresh=false", "-auto-approve");
         assertThat(cli.fleet.objects()).hasSize(4);
     }
 
     @Test
     void expect_no_changes_exits_with_2_if_there_are_changes() {
         assertThat(cli.run("plan", "-expect-no-changes").exit()).isEqualTo(2);
-        Result apply = cli.run("apply", "-expect-no-changes", "-auto-approve");
-        assertThat(apply.exit()).isEqualTo(2);
+        Result apply = cli.expect(2, "apply", "-expect-no-changes", "-auto-approve");
         assertThat(apply.out()).contains("Nothing was changed.");
         assertThat(cli.fleet.objects()).isEmpty();
         cli.run("apply", "-auto-approve");

@@ -3,13 +3,10 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the compact plan views: {@code -concise}, {@code -tree} and {@code -summary}. */
-class PlanViewOptionsTest {
+class PlanViewOptionsTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -20,11 +17,8 @@ class PlanViewOptionsTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    PlanViewOptionsTest() {
+        super(TOPOLOGY);
     }
 
     @Test
@@ -67,9 +61,7 @@ class PlanViewOptionsTest {
 
     @Test
     void two_views_at_once_are_refused() {
-        Result result = cli.run("plan", "-tree", "-summary");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "plan", "-tree", "-summary");
         assertThat(result.err()).contains("--tree").contains("--summary");
     }
 }

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
 import io.skep.cli.terminal.ExitCode;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests user-defined {@code policy} blocks, which are evaluated against each plan. */
-class PoliciesTest {
+class PoliciesTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -21,11 +18,8 @@ class PoliciesTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    PoliciesTest() {
+        super(TOPOLOGY);
     }
 
     private static final String NO_DELETIONS_POLICY = """
@@ -47,9 +41,7 @@ class PoliciesTest {
         cli.run("apply", "-auto-approve");
         cli.write("policy.hcl", NO_DELETIONS_POLICY).write("main.hcl", "skep { name = \"shop\" }\n");
 
-        Result result = cli.run("apply", "-auto-approve");
-
-        assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
+        Result result = cli.expect(ExitCode.REFUSED.number(), "apply", "-auto-approve");
         assertThat(result.err()).contains("nothing_goes").contains("This would destroy thing.a, thing.b.");
         assertThat(cli.run("state", "list").out()).isEqualTo("thing.a\nthing.b\n");
         assertThat(cli.run("plan", "-out=saved").exit()).isEqualTo(ExitCode.REFUSED.number());
@@ -66,9 +58,7 @@ class PoliciesTest {
                 }
                 """);
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "plan");
         assertThat(result.out())
                 .contains("Policy \"few\" is violated")
                 .contains("on policy.hcl line 2, in policy \"few\":\n   2:   condition     = length(")
@@ -80,9 +70,7 @@ class PoliciesTest {
     void a_policy_that_cannot_be_evaluated_is_an_error() {
         cli.write("policy.hcl", "policy \"odd\" {\n  condition = plan.nothing\n  error_message = \"x\"\n}\n");
 
-        Result result = cli.run("plan");
-
-        assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
+        Result result = cli.expect(ExitCode.REFUSED.number(), "plan");
         assertThat(result.err()).contains("nothing");
     }
 

@@ -6,28 +6,10 @@ import io.skep.cli.FakeFleetCli.Result;
 import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests moving, forgetting and importing existing resources without changing them. */
-class RefactoringTest {
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory);
-    }
-
-    private Result applyTopology(String topology) {
-        cli.write("main.hcl", topology);
-        return cli.run("apply", "-auto-approve");
-    }
-
-    private void assertNoChanges() {
-        assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
-    }
+class RefactoringTest extends FakeFleetFixture {
 
     @Test
     void a_moved_resource_is_not_changed() {
@@ -46,9 +28,7 @@ class RefactoringTest {
                 }
                 """);
 
-        Result plan = cli.run("plan", "-out=p", "-detailed-exitcode");
-
-        assertThat(plan.exit()).isEqualTo(2);
+        Result plan = cli.expect(2, "plan", "-out=p", "-detailed-exitcode");
         assertThat(plan.out())
                 .contains("# thing.a has moved to thing.c\n")
                 .contains("Plan: 0 to add, 0 to change, 0 to destroy.");
@@ -232,9 +212,7 @@ class RefactoringTest {
         cli.fleet.find("k1", "thing.a", Entries.NONE.with("color", Values.text("green")));
         cli.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"b\" {}\n");
 
-        Result result = cli.run("import", "thing.a", "k1");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "import", "thing.a", "k1");
         assertThat(result.out()).contains("1 imported");
         assertThat(cli.fleet.operations()).isEmpty();
         assertThat(cli.fleet.objects().getFirst().owner()).isEqualTo(FakeFleet.NO_OWNER);

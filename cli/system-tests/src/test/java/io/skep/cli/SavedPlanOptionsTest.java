@@ -29,9 +29,7 @@ class SavedPlanOptionsTest {
         cli.run("apply", "-auto-approve");
         cli.run("plan", "-destroy", "-out=saved");
 
-        Result result = cli.run("apply", "saved");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "apply", "saved");
         assertThat(result.out()).contains("Destroy complete");
     }
 }

@@ -10,22 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that sensitive values pass through plan, saved plan, apply and diagnostics without appearing in any of them.
  */
-class SensitiveValuesTest {
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory);
-    }
+class SensitiveValuesTest extends FakeFleetFixture {
 
     @Test
     void a_saved_plan_with_a_sensitive_file_is_applied() {
@@ -50,9 +42,7 @@ class SensitiveValuesTest {
         assertThat(cli.run("plan", "-out=saved").exit()).isZero();
         cli.write("skep.skepvars", "pw = \"hunter2\"\npq = \"hunter3\"\n");
 
-        Result result = cli.run("apply", "-var", "pv=1", "saved");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        Result result = cli.expect(0, "apply", "-var", "pv=1", "saved");
         assertThat(result.out())
                 .contains("Warning: Unknown variable")
                 .contains("There is no variable named \"pq\".")
@@ -67,9 +57,7 @@ class SensitiveValuesTest {
         assertThat(cli.run("plan", "-out=saved").exit()).isZero();
         cli.write("skep.skepvars", "pw = ");
 
-        Result result = cli.run("apply", "saved");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        Result result = cli.expect(0, "apply", "saved");
         assertThat(result.out()).doesNotContain("Warning");
     }
 
@@ -142,9 +130,7 @@ class SensitiveValuesTest {
                 }
                 """ + "thing \"a\" { color = " + color + " }\n");
 
-        Result result = cli.run("plan", "-out=saved");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "plan", "-out=saved");
         assertThat(result.err()).contains("Secret in the topology", "sensitive = true", "sensitive(file(");
         assertThat(cli.file("saved")).doesNotExist();
     }
@@ -183,8 +169,7 @@ class SensitiveValuesTest {
         cli.run("apply", "-auto-approve");
 
         for (String flag : List.of("-raw", "-json")) {
-            Result result = cli.run("output", flag, "pw");
-            assertThat(result.exit()).isEqualTo(1);
+            Result result = cli.expect(1, "output", flag, "pw");
             assertThat(result.out()).isEmpty();
             assertThat(result.err()).contains("skep console", "nonsensitive(");
         }
@@ -225,12 +210,9 @@ class SensitiveValuesTest {
                   value = { user = "bee", password = thing.a.id == "" ? "" : var.pw }
                 }
                 """);
-        Result applied = cli.run("apply", "-auto-approve");
-        assertThat(applied.exit()).as(applied.err()).isZero();
+        cli.expect(0, "apply", "-auto-approve");
 
-        Result result = cli.run("output", "-json", "login");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        Result result = cli.expect(0, "output", "-json", "login");
         assertThat(result.out()).contains("\"password\":null", "bee");
         assertThat(result.err()).contains("Warning: Output \"login\" contains sensitive values");
     }

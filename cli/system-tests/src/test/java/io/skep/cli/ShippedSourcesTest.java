@@ -5,20 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.FakeFleetCli.Result;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code skep/NAME} is found. What each module does has tests of its own. */
-class ShippedSourcesTest {
-
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory);
-    }
+class ShippedSourcesTest extends FakeFleetFixture {
 
     @Test
     void a_wrong_name_lists_the_modules() {

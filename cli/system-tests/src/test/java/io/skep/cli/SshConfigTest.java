@@ -16,9 +16,7 @@ class SshConfigTest {
         FakeFleetCli cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         Files.createDirectories(cli.file(".skep/ssh_config/full"));
 
-        Result result = cli.run("apply", "-auto-approve");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "apply", "-auto-approve");
         assertThat(result.out()).contains("Warning: Cannot write", "Apply complete");
     }
 }

@@ -15,21 +15,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that inspect, modify, unlock and recover the state. */
-class StateCommandsTest {
-    @TempDir
-    Path directory;
-
-    FakeFleetCli cli;
+class StateCommandsTest extends FakeFleetFixture {
+    StateCommandsTest() {
+        super("thing \"a\" { color = \"red\" }\nthing \"b\" {\n  color = \"blue\"\n  depends_on = [thing.a]\n}\n");
+    }
 
     @BeforeEach
     void setUp() {
-        cli = new FakeFleetCli(directory)
-                .write(
-                        "main.hcl",
-                        "thing \"a\" { color = \"red\" }\nthing \"b\" {\n  color = \"blue\"\n  depends_on = [thing.a]\n}\n");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
     }
 
@@ -43,9 +37,7 @@ class StateCommandsTest {
         assertThat(dryRun.out()).contains("Would remove thing.a");
         assertThat(listState()).isEqualTo("thing.a\nthing.b\n");
 
-        Result result = cli.run("state", "rm", "thing.a");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "state", "rm", "thing.a");
         assertThat(result.out()).contains("Removed thing.a\n");
         assertThat(listState()).isEqualTo("thing.b\n");
         assertThat(cli.fleet.objects()).hasSize(2);
@@ -56,9 +48,7 @@ class StateCommandsTest {
 
     @Test
     void an_address_that_is_not_in_the_state_is_an_error_with_a_suggestion() {
-        Result result = cli.run("state", "rm", "thing.aa");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "state", "rm", "thing.aa");
         assertThat(result.err()).contains("thing.aa is not in the state. Did you mean thing.a?");
         assertThat(cli.run("state", "mv", "thing.x1234", "thing.y").err())
                 .contains("Run `skep state list` to see what is");
@@ -120,9 +110,7 @@ class StateCommandsTest {
         assertThat(cli.run("state", "push", "pulled.json").out()).contains("with 2 resources and serial 2");
 
         cli.run("state", "rm", "thing.a");
-        Result older = cli.run("state", "push", "pulled.json");
-
-        assertThat(older.exit()).isEqualTo(1);
+        Result older = cli.expect(1, "state", "push", "pulled.json");
         assertThat(older.err()).contains("its serial 1 is older than the current state's serial 3", "-force");
         assertThat(listState()).isEqualTo("thing.b\n");
         assertThat(cli.run("state", "push", "-force", "pulled.json").exit()).isZero();
@@ -149,9 +137,7 @@ class StateCommandsTest {
 
         assertThat(cli.run("state", "generations").out())
                 .contains("0  initial", "1  apply", "2  state rm thing.a", "complete", "1 resources");
-        Result result = cli.run("recover", "-generation=1", "-auto-approve");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "recover", "-generation=1", "-auto-approve");
         assertThat(result.out()).contains("Using generation 1.", "serial 3");
         assertThat(listState()).isEqualTo("thing.a\nthing.b\n");
         assertThat(cli.run("plan", "-detailed-exitcode").exit()).isZero();
@@ -179,17 +165,14 @@ class StateCommandsTest {
 
     @Test
     void an_intact_state_needs_no_recovery() {
-        Result result = cli.run("recover");
-
-        assertThat(result.exit()).isZero();
+        Result result = cli.expect(0, "recover");
         assertThat(result.out()).contains("There is nothing to recover.");
     }
 
     @Test
     void a_damaged_state_is_refused_and_recover_repairs_it() throws Exception {
         corrupt("state/state-1.json");
-        Result refused = cli.run("plan");
-        assertThat(refused.exit()).isEqualTo(1);
+        Result refused = cli.expect(1, "plan");
         assertThat(refused.err()).contains("state-1.json is damaged").contains("skep -chdir=HERE recover");
 
         Result result = cli.runWithInput("yes\n", "recover");
@@ -208,14 +191,11 @@ class StateCommandsTest {
             files.sorted(java.util.Comparator.reverseOrder()).forEach(StateCommandsTest::delete);
         }
 
-        Result dryRun = cli.run("recover", "-dry-run");
-        assertThat(dryRun.exit()).as(dryRun.err()).isZero();
+        Result dryRun = cli.expect(0, "recover", "-dry-run");
         assertThat(dryRun.out())
                 .contains("Found and imported: thing.a", "Found and imported: thing.b", "Nothing was written")
                 .contains("thing.c exists but is not managed by this state");
-        Result result = cli.run("recover", "-auto-approve");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        cli.expect(0, "recover", "-auto-approve");
         cli.write("main.hcl", "thing \"a\" { color = \"red\" }\n");
         assertThat(cli.run("plan").out()).contains("- thing \"b\"").contains("1 to destroy");
         assertThat(cli.run("apply", "-auto-approve").exit()).isZero();
@@ -234,9 +214,7 @@ class StateCommandsTest {
         Files.delete(cli.file(".skep/state/journal-1.jsonl"));
 
         assertThat(cli.run("plan").err()).contains("are missing", "skep -chdir=HERE recover");
-        Result result = cli.run("recover");
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, "recover");
         assertThat(result.err()).contains("The lineage of the lost state is unknown", "skep recover -lineage");
     }
 

@@ -3,22 +3,16 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that Terraform's commands, flags and variables either work or produce a hint about the skep equivalent. */
-class TerraformHintsTest {
+class TerraformHintsTest extends FakeFleetFixture {
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", "thing \"a\" { color = \"red\" }\n");
+    TerraformHintsTest() {
+        super("thing \"a\" { color = \"red\" }\n");
     }
 
     @ParameterizedTest
@@ -37,9 +31,7 @@ class TerraformHintsTest {
         "destroy -force, -auto-approve"
     })
     void an_unsupported_command_or_flag_gets_a_hint(String commandLine, String hint) {
-        Result result = cli.run(commandLine.split(" ", -1));
-
-        assertThat(result.exit()).isEqualTo(1);
+        Result result = cli.expect(1, commandLine.split(" ", -1));
         assertThat(result.err()).contains(hint);
     }
 
@@ -56,9 +48,7 @@ class TerraformHintsTest {
                 "apply -compact-warnings -auto-approve"
             })
     void common_arguments_work(String commandLine) {
-        Result result = cli.run(commandLine.split(" ", -1));
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        cli.expect(0, commandLine.split(" ", -1));
     }
 
     @Test

@@ -3,13 +3,10 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests workspaces, which create several clusters from one topology. */
-class WorkspacesTest {
+class WorkspacesTest extends FakeFleetFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             thing "a" { color = "red" }
@@ -20,11 +17,8 @@ class WorkspacesTest {
             output "first" { value = thing.a.id }
             """;
 
-    private FakeFleetCli cli;
-
-    @BeforeEach
-    void setUp(@TempDir Path directory) {
-        cli = new FakeFleetCli(directory).write("main.hcl", TOPOLOGY);
+    WorkspacesTest() {
+        super(TOPOLOGY);
     }
 
     @Test
@@ -54,8 +48,7 @@ class WorkspacesTest {
         assertThat(cli.run("workspace", "delete", "staging").err()).contains("is the current workspace");
         cli.run("workspace", "select", "default");
 
-        Result refused = cli.run("workspace", "delete", "staging");
-        assertThat(refused.exit()).isEqualTo(1);
+        Result refused = cli.expect(1, "workspace", "delete", "staging");
         assertThat(refused.err()).contains("still has 2 resources");
         assertThat(cli.run("workspace", "delete", "-force", "staging").exit()).isZero();
         assertThat(cli.run("workspace", "list").out()).isEqualTo("* default\n");

@@ -1,16 +1,12 @@
 package io.skep.cli.compatibility;
 
+import io.skep.cli.CommandRunner;
 import io.skep.cli.Main;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.provider.protocol.Providers;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,23 +63,8 @@ final class Project {
     }
 
     SimulatedSkep.RunResult execute(String... arguments) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        Components real = Components.real();
-        Components components = providers.map(real::with).orElse(real);
-        CommandContext context = new CommandContext(
-                InputStream.nullInputStream(),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                Map.copyOf(environment),
-                _ -> Terminal.NONE,
-                clock,
-                () -> components);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(arguments))
-                        .toList(),
-                context);
-        return new SimulatedSkep.RunResult(exit, out.toString(), err.toString());
+        Components components = providers.map(Components.real()::with).orElseGet(Components::real);
+        return new CommandRunner(directory, Map.copyOf(environment), clock, () -> components).run(arguments);
     }
 
     /** Returns the command line that runs this build in a process of its own. */

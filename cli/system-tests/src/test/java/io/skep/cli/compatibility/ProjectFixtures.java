@@ -1,15 +1,12 @@
 package io.skep.cli.compatibility;
 
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,15 +101,8 @@ final class ProjectFixtures {
     /** Leaves the state locked, as if an apply were still running on another machine. */
     private static void writeLocked(Project project) throws IOException, InterruptedException {
         project.run("apply", "-auto-approve");
-        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandContext context = new CommandContext(
-                InputStream.nullInputStream(),
-                discarded,
-                discarded,
-                Map.of(),
-                _ -> Terminal.NONE,
-                new FakePace(),
-                Components::real);
+        CommandContext context =
+                new CommandRunner(project.directory(), Map.of(), new FakePace(), Components::real).silentContext();
         Path state = project.file(".skep/state");
         List<Path> filesWhileLocked;
         try (StateLock _ =

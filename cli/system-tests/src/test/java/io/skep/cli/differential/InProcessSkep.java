@@ -1,9 +1,7 @@
 package io.skep.cli.differential;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.encryption.Passphrase;
@@ -26,8 +24,6 @@ import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Unique;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,18 +67,8 @@ final class InProcessSkep implements Tool {
     @Override
     public Result run(List<String> arguments) {
         StringWriter output = new StringWriter();
-        PrintWriter writer = new PrintWriter(output);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), arguments.stream())
-                        .toList(),
-                new CommandContext(
-                        InputStream.nullInputStream(),
-                        writer,
-                        writer,
-                        environment,
-                        _ -> Terminal.NONE,
-                        Pace.real(),
-                        Components::real));
+        int exit = new CommandRunner(directory, environment, Pace.real(), Components::real)
+                .run(output, output, arguments.toArray(String[]::new));
         return new Result(exit, output.toString());
     }
 

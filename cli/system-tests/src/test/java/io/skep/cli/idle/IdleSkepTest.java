@@ -2,21 +2,15 @@ package io.skep.cli.idle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.plan.PlanFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,13 +73,7 @@ class IdleSkepTest {
 
     private static void run(Path directory, Components components, String... args) throws IOException {
         Files.writeString(directory.resolve("topology.hcl"), FLEET);
-        StringWriter output = new StringWriter();
-        PrintWriter out = new PrintWriter(output);
-        CommandContext context = new CommandContext(
-                InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> components);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
-        assertThat(exit).as(output.toString()).isZero();
+        new CommandRunner(directory, Map.of(), Pace.real(), () -> components).output(0, args);
     }
 
     /** Returns each journal entry without its checksum. String values other than resource addresses are masked. */

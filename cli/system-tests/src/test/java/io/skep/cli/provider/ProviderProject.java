@@ -1,20 +1,13 @@
 package io.skep.cli.provider;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.text.value.Value;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,21 +65,9 @@ final class ProviderProject {
 
     /** Returns what the command prints, on one line, because messages are wrapped. */
     String run(int exitCode, String... words) {
-        StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(words))
-                        .toList(),
-                new CommandContext(
-                        new ByteArrayInputStream(new byte[0]),
-                        out,
-                        out,
-                        environment,
-                        _ -> Terminal.NONE,
-                        new FakePace(),
-                        () -> components));
-        assertThat(exit).as(text::toString).isEqualTo(exitCode);
-        return text.toString().replaceAll("[\\s│]+", " ");
+        return new CommandRunner(directory, environment, new FakePace(), () -> components)
+                .output(exitCode, words)
+                .replaceAll("[\\s│]+", " ");
     }
 
     /** Returns the content of every file that skep has stored. */

@@ -2,21 +2,14 @@ package io.skep.cli.providerviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** A topology with an encrypted state that, by default, uses the real providers {@code local} and {@code random}. */
@@ -69,20 +62,7 @@ final class ViewedProject {
     }
 
     String run(StringWriter output, String input, int exitCode, String... arguments) {
-        List<String> all = new ArrayList<>(List.of("-chdir=" + directory));
-        all.addAll(List.of(arguments));
-        PrintWriter printer = new PrintWriter(output);
-        int exit = Main.run(
-                all,
-                new CommandContext(
-                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                        printer,
-                        printer,
-                        environment,
-                        _ -> Terminal.NONE,
-                        clock,
-                        () -> components));
-        assertThat(exit).as("%s%n%s", all, output).isEqualTo(exitCode);
-        return output.toString();
+        return new CommandRunner(directory, environment, clock, () -> components)
+                .output(output, input, exitCode, arguments);
     }
 }

@@ -3,13 +3,10 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests {@code skep adopt} on a swarm whose ownership labels were removed, so that it appears to have been created
  * manually. The plan of the generated topology must import everything and change nothing.
  */
-class AdoptTest {
+class AdoptTest extends FleetFixture {
 
     private static final String HOSTS_ONLY = """
             skep { name = "shop" }
@@ -123,26 +119,17 @@ class AdoptTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void createUnlabeledSwarm() throws Exception {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(FULL_TOPOLOGY);
-        runSuccessfully("apply", "-auto-approve", "-var=password=hunter2");
+        succeed("apply", "-auto-approve", "-var=password=hunter2");
         forgetAllButTheHosts();
     }
 
     private void forgetAllButTheHosts() throws Exception {
-        for (String address : runSuccessfully("state", "list").lines().toList()) {
+        for (String address : succeed("state", "list").lines().toList()) {
             if (!address.startsWith("host.")) {
-                runSuccessfully("state", "rm", address);
+                succeed("state", "rm", address);
             }
         }
         removeOwnershipLabels();
@@ -153,7 +140,7 @@ class AdoptTest {
     void generates_a_topology_that_imports_everything_and_changes_nothing() throws IOException {
         int changesBefore = changeCount();
 
-        String output = runSuccessfully("adopt");
+        String output = succeed("adopt");
 
         assertThat(output)
                 .contains("Wrote adopted.hcl, updated the hosts in main.hcl.")
@@ -165,21 +152,21 @@ class AdoptTest {
         RunResult plan = skep.run("plan", "-concise");
         assertThat(plan.err()).isEmpty();
         assertThat(plan.out()).contains("0 to add, 0 to change, 0 to destroy");
-        String applyOutput = runSuccessfully("apply", "-auto-approve");
+        String applyOutput = succeed("apply", "-auto-approve");
         assertThat(applyOutput).contains("0 added, 0 changed, 0 destroyed");
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertNoChanges();
         assertThat(changeCount()).isEqualTo(changesBefore);
     }
 
     @Test
     void a_stack_is_handed_to_its_compose_file_without_a_change() throws Exception {
-        Files.writeString(
-                directory.resolve("compose.yaml"),
+        write(
+                "compose.yaml",
                 "services:\n  db:\n    image: db:1\n    healthcheck: { test: [CMD, \"true\"], interval: 90s }\n    deploy:\n      update_config: { delay: 1s }\n");
         String stack = "stack \"app\" { compose = \"compose.yaml\" }\n";
-        runSuccessfully("adopt");
-        Files.writeString(directory.resolve("stack.hcl"), stack);
-        runSuccessfully("apply", "-auto-approve");
+        succeed("adopt");
+        write("stack.hcl", stack);
+        succeed("apply", "-auto-approve");
         Files.delete(directory.resolve("stack.hcl"));
         Files.delete(directory.resolve("adopted.hcl"));
         forgetAllButTheHosts();
@@ -191,20 +178,20 @@ class AdoptTest {
                             document -> document.findValues("UpdateConfig")
                                     .forEach(update -> ((ObjectNode) update).remove("Monitor")));
         }
-        runSuccessfully("adopt");
-        assertThat(runSuccessfully("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
+        succeed("adopt");
+        assertThat(succeed("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
         Path adopted = directory.resolve("adopted.hcl");
 
         Files.writeString(
                 adopted,
                 Files.readString(adopted).replaceAll("(?ms)^(import|\\w+ \"app_\\w+\") \\{$.*?^}$", "") + stack);
 
-        runSuccessfully("plan", "-detailed-exitcode");
+        assertNoChanges();
     }
 
     @Test
     void generated_files_are_formatted_and_omit_defaults() throws IOException {
-        runSuccessfully("adopt");
+        succeed("adopt");
 
         assertThat(skep.run("fmt", "-check").out()).isEmpty();
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
@@ -226,40 +213,38 @@ class AdoptTest {
 
     @Test
     void an_unknown_secret_is_rotated_once_its_value_is_written() throws IOException {
-        runSuccessfully("adopt");
-        runSuccessfully("apply", "-auto-approve");
+        succeed("adopt");
+        succeed("apply", "-auto-approve");
         String text = Files.readString(directory.resolve("adopted.hcl"));
-        Files.writeString(
-                directory.resolve("adopted.hcl"),
+        write(
+                "adopted.hcl",
                 text.replace("unknown = true", "value = var.password")
                         + "\nvariable \"password\" {\n  type = string\n  sensitive = true\n}\n");
 
-        String applyOutput = runSuccessfully("apply", "-auto-approve", "-var=password=fresh-one");
+        String applyOutput = succeed("apply", "-auto-approve", "-var=password=fresh-one");
 
         assertThat(applyOutput)
                 .containsSubsequence("Create secret", "Update service web", "Remove secret")
                 .doesNotContain("fresh-one");
         assertThat(swarm().objects("secrets")).hasSize(1);
-        assertThat(skep.run("plan", "-detailed-exitcode", "-var=password=fresh-one")
-                        .exit())
-                .isZero();
+        succeed("plan", "-detailed-exitcode", "-var=password=fresh-one");
     }
 
     @Test
     void replaces_a_config_whose_content_differs_from_the_topology_in_the_same_plan() throws IOException {
-        runSuccessfully("adopt");
+        succeed("adopt");
         String text = Files.readString(directory.resolve("adopted.hcl"));
-        Files.writeString(directory.resolve("adopted.hcl"), text.replace("and \"more\"", "and less"));
+        write("adopted.hcl", text.replace("and \"more\"", "and less"));
 
         assertThat(skep.run("plan", "-concise").out()).contains("1 to add", "1 to destroy");
     }
 
     @Test
     void destroys_imported_resources_like_any_other() {
-        runSuccessfully("adopt");
-        runSuccessfully("apply", "-auto-approve");
+        succeed("adopt");
+        succeed("apply", "-auto-approve");
 
-        runSuccessfully("destroy", "-auto-approve");
+        succeed("destroy", "-auto-approve");
 
         assertThat(skep.run("state", "list").out()).isEmpty();
     }
@@ -280,7 +265,7 @@ class AdoptTest {
                                 .putObject("PluginSpec")
                                 .put("Name", "x"));
 
-        assertThat(runSuccessfully("adopt"))
+        assertThat(succeed("adopt"))
                 .contains("Not added to the topology, and left unchanged:")
                 .contains("service.every: the field TaskTemplate/PluginSpec/Name cannot be expressed in a topology");
     }
@@ -291,28 +276,22 @@ class AdoptTest {
                 .replace("variable \"password\"", "variable \"other\"")
                 .replace("var.password", "var.other"));
 
-        RunResult result = skep.run("adopt", "-var=other=x");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "adopt", "-var=other=x");
         assertThat(result.err()).contains("`skep adopt` requires a topology that contains only hosts");
         assertThat(directory.resolve("adopted.hcl")).doesNotExist();
     }
 
     @Test
     void never_overwrites_an_existing_file() throws IOException {
-        Files.writeString(directory.resolve("adopted.hcl"), "# mine\n");
+        write("adopted.hcl", "# mine\n");
 
-        RunResult result = skep.run("adopt");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "adopt");
         assertThat(result.err()).contains("File adopted.hcl already exists");
     }
 
     @Test
     void changes_no_file_if_the_output_cannot_be_written() throws IOException {
-        RunResult result = skep.run("adopt", "-out=no/such/folder.hcl");
-
-        assertThat(result.exit()).isEqualTo(1);
+        expect(1, "adopt", "-out=no/such/folder.hcl");
         assertThat(directory.resolve("main.hcl")).hasContent(HOSTS_ONLY);
     }
 
@@ -320,9 +299,7 @@ class AdoptTest {
     void keeps_a_hosts_file_that_another_process_created_concurrently() throws IOException {
         Path hosts = Files.createSymbolicLink(directory.resolve("hosts.hcl"), Path.of("not-there-yet"));
 
-        RunResult result = skep.run("adopt", "-address=10.0.0.5");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "adopt", "-address=10.0.0.5");
         assertThat(result.err()).contains("Cannot write", "hosts.hcl");
         assertThat(Files.isSymbolicLink(hosts)).isTrue();
     }
@@ -345,24 +322,8 @@ class AdoptTest {
                 .asString();
         swarm().byHand("nodes", id, node -> ((ObjectNode) node.path("Spec")).put("Availability", "drain"));
 
-        RunResult result = skep.run("adopt");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "adopt");
         assertThat(result.err()).contains("The instances of host.worker have different node settings");
-    }
-
-    private void writeTopology(String text) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), text);
-    }
-
-    private String runSuccessfully(String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out();
-    }
-
-    private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
     }
 
     private int changeCount() {

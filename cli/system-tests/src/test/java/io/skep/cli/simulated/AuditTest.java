@@ -3,31 +3,17 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code hardening = "cis"} and {@code skep audit} on the simulated fleet. */
-class AuditTest {
-
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+class AuditTest extends FleetFixture {
 
     @BeforeEach
     void createTwoHosts() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), """
+        writeTopology("""
                 skep { name = "shop" }
                 host "hard" {
                   driver "simulated" {}
@@ -41,17 +27,14 @@ class AuditTest {
                   engine {}
                 }
                 """);
-        RunResult applyResult = skep.run("apply", "-auto-approve");
-        assertThat(applyResult.exit()).as(applyResult.out() + applyResult.err()).isZero();
+        succeed("apply", "-auto-approve");
     }
 
     @Test
     void a_hardened_host_passes_except_where_the_topology_overrides_a_setting() {
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertNoChanges();
 
-        RunResult result = skep.run("audit");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "audit");
         String hardenedReport = result.out().substring(0, result.out().indexOf("hard: "));
         String plainReport = result.out().substring(result.out().indexOf("hard: "));
         assertThat(hardenedReport)
@@ -75,9 +58,7 @@ class AuditTest {
     void an_unreachable_host_is_an_error() {
         world.cut("plain", Duration.ofHours(1));
 
-        RunResult result = skep.run("audit", "-json");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "audit", "-json");
         assertThat(result.out()).contains("{\"name\":\"plain\",\"reached\":false,\"why\":");
     }
 }

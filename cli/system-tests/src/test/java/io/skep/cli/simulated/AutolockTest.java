@@ -3,40 +3,23 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
-import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that an apply never leaves a manager locked without a known unlock key. */
-class AutolockTest {
+class AutolockTest extends FleetFixture {
 
     private static final String AUTOLOCK_ON = "autolock = true";
     private static final String KEY_ROTATED = AUTOLOCK_ON + "  rotate { unlock_key = 2 }";
-
-    private final FakePace clock = new FakePace();
-    private final Path directory;
-    private final SimulatedWorld world;
-    private SimulatedSkep skep;
-
-    AutolockTest(@TempDir Path directory) {
-        this.directory = directory;
-        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        this.skep = new SimulatedSkep(directory, world, clock);
-    }
 
     @Test
     void upgrading_the_only_manager_requires_its_unlock_key() throws Exception {
         applyTopology(1, "27.5", AUTOLOCK_ON);
         writeTopology(1, "28.5", AUTOLOCK_ON);
 
-        assertThat(runExpecting(0, "plan")).contains("The manager will be locked after the restart", "SKEP_UNLOCK_KEY");
+        assertThat(output(0, "plan")).contains("The manager will be locked after the restart", "SKEP_UNLOCK_KEY");
         assertThat(applyExpectingFailure())
                 .contains("SKEP_UNLOCK_KEY is not set")
                 .doesNotContain("Drain m");
@@ -61,7 +44,7 @@ class AutolockTest {
     @Test
     void upgrades_managers_only_after_the_swarm_is_back_in_the_state() throws Exception {
         applyTopology(3, "27.5", AUTOLOCK_ON);
-        runExpecting(0, "state", "rm", "swarm.cluster", "node.m[0]", "node.m[1]", "node.m[2]");
+        succeed("state", "rm", "swarm.cluster", "node.m[0]", "node.m[1]", "node.m[2]");
         writeTopology(3, "28.5", AUTOLOCK_ON);
 
         assertThat(applyExpectingFailure()).contains("Several managers would be down at once");
@@ -74,7 +57,7 @@ class AutolockTest {
         applyTopology(3, "27.5", AUTOLOCK_ON);
         writeTopology(3, "28.5", AUTOLOCK_ON);
 
-        assertThat(runExpecting(8, "apply", "-auto-approve", "-target=engine.m"))
+        assertThat(output(8, "apply", "-auto-approve", "-target=engine.m"))
                 .contains("A manager would stay locked", "-target='node.m[0]'");
     }
 
@@ -93,8 +76,8 @@ class AutolockTest {
         assertThat(applyTopology(1, "27.5", "autolock = false")).doesNotContain(warnings);
 
         writeTopology(1, "27.5", AUTOLOCK_ON);
-        assertThat(runExpecting(0, "plan", "-out=next.plan")).contains(warnings[0], "turns autolock on");
-        assertThat(runExpecting(0, "apply", "next.plan")).contains(warnings[1]).doesNotContain("SWMKEY");
+        assertThat(output(0, "plan", "-out=next.plan")).contains(warnings[0], "turns autolock on");
+        assertThat(output(0, "apply", "next.plan")).contains(warnings[1]).doesNotContain("SWMKEY");
     }
 
     @Test
@@ -103,9 +86,9 @@ class AutolockTest {
         world.names().forEach(host -> world.engine(host).restart());
 
         setUnlockKey("SWMKEY-1-wrong");
-        assertThat(runExpecting(1, "swarm", "unlock")).contains("rejected the unlock key", "Set SKEP_UNLOCK_KEY");
+        assertThat(output(1, "swarm", "unlock")).contains("rejected the unlock key", "Set SKEP_UNLOCK_KEY");
         setUnlockKey(swarm().unlockKey());
-        assertThat(runExpecting(0, "swarm", "unlock")).contains("Unlocked m-0.", "Unlocked m-1.", "Unlocked m-2.");
+        assertThat(output(0, "swarm", "unlock")).contains("Unlocked m-0.", "Unlocked m-1.", "Unlocked m-2.");
     }
 
     @Test
@@ -141,7 +124,7 @@ class AutolockTest {
     private void changeSettingsWhileLocked(String settings) throws Exception {
         reboot("m-1");
         writeTopology(3, "27.5", settings);
-        runExpecting(0, "apply", "-auto-approve", "-target=swarm.cluster");
+        succeed("apply", "-auto-approve", "-target=swarm.cluster");
     }
 
     private void reboot(String host) throws InterruptedException {
@@ -153,15 +136,11 @@ class AutolockTest {
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
     }
 
-    private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
-    }
-
     /** Applies the topology, asserts that the next plan is empty, and returns the output of the apply. */
     private String applyTopology(int managers, String version, String settings) throws IOException {
         writeTopology(managers, version, settings);
-        String output = runExpecting(0, "apply", "-auto-approve");
-        runExpecting(0, "plan", "-detailed-exitcode");
+        String output = output(0, "apply", "-auto-approve");
+        assertNoChanges();
         return output;
     }
 
@@ -172,7 +151,7 @@ class AutolockTest {
     }
 
     private void writeTopology(int managers, String version, String settings) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), """
+        writeTopology("""
                 skep { name = "shop" }
                 host "m" {
                   count = %d
@@ -182,11 +161,5 @@ class AutolockTest {
                 }
                 swarm { %s }
                 """.formatted(managers, version, settings));
-    }
-
-    private String runExpecting(int exitCode, String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
-        return result.out() + result.err();
     }
 }

@@ -3,24 +3,18 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.provision.timer.BackupType;
 import io.skep.swarm.data.SimulatedVolumes;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the backup timers of declared volumes, {@code skep volume} and the volumes' health. */
-class BackupsTest {
+class BackupsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -48,22 +42,11 @@ class BackupsTest {
     private static final String EARLIER_SCRIPT = "try backup --host \"$topology\" --tag \"$name\" _data\n";
     private static final String STATE = "/var/lib/skep/timers/volume-db.backup/";
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet;
     private String password = "hunter-first";
 
     @BeforeEach
     void apply() throws IOException {
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         apply(TOPOLOGY);
-    }
-
-    @AfterEach
-    void close() {
-        fleet.close();
     }
 
     @Test
@@ -71,20 +54,20 @@ class BackupsTest {
         password = "hunter-second";
         assertThat(run(0, "status")).doesNotContain("backup.db");
         assertThat(apply(TOPOLOGY)).contains("backup.db will be updated", "password = (sensitive value) ->");
-        String file = fleet.file("b", STATE + "environment").orElseThrow();
+        String file = world.file("b", STATE + "environment").orElseThrow();
         assertThat(file).contains("RESTIC_PASSWORD='hunter-second'");
-        assertThat(fleet.file("b", "/etc/skep/timers/volume-db.backup").orElseThrow())
+        assertThat(world.file("b", "/etc/skep/timers/volume-db.backup").orElseThrow())
                 .doesNotContain("hunter");
 
         for (String edited : new String[] {
             file.replace("second", "third"), file + "export TOKEN='hunter-fourth'\n", file + "unset HOME\n", ""
         }) {
-            fleet.write("b", STATE + "environment", edited);
+            world.write("b", STATE + "environment", edited);
             assertThat(run(0, "status")).contains("backup.db was changed outside of skep");
             run(2, "plan -detailed-exitcode -out=next.plan");
             run(0, "show -json next.plan");
             run(0, "apply next.plan");
-            assertThat(fleet.file("b", STATE + "environment")).contains(file);
+            assertThat(world.file("b", STATE + "environment")).contains(file);
         }
         run(0, "state pull");
         password = "hunter-fifth";
@@ -95,22 +78,22 @@ class BackupsTest {
     void the_timer_follows_its_volume_and_leaves_no_credentials_behind() throws IOException {
         String moved = TOPOLOGY.replace("host = host.b\n", "host = host.a\n");
         apply(moved);
-        assertThat(fleet.file("b", STATE + "environment")).isEmpty();
-        assertThat(fleet.file("a", STATE + "environment")).isPresent();
+        assertThat(world.file("b", STATE + "environment")).isEmpty();
+        assertThat(world.file("a", STATE + "environment")).isPresent();
         assertThat(run(0, "volume list"))
                 .containsPattern(
                         "db a active 0 B none yet files b active 0 B no backups OLD COPY HOST SIZE db.old-\\S+ b");
         assertThat(run(0, "volume list -json")).contains("\"name\":\"db.old-", "\"backup\":null");
 
         apply(moved.replaceAll("(?s)backup \\{.*?\n  }", ""));
-        assertThat(fleet.file("a", STATE + "environment")).isEmpty();
+        assertThat(world.file("a", STATE + "environment")).isEmpty();
     }
 
     @Test
     void a_late_or_failed_backup_is_a_problem_until_one_succeeds_and_makes_no_plan_stale() {
         run(0, "plan -out=next.plan");
         long twoDaysAgo = clock.now().minus(Duration.ofHours(50)).getEpochSecond();
-        fleet.write("b", STATE + "good", Long.toString(twoDaysAgo));
+        world.write("b", STATE + "good", Long.toString(twoDaysAgo));
         run(0, "apply next.plan");
         assertThat(run(0, "status"))
                 .contains("db b active 2 days ago (late)", "The backup of volume db is late", "volume backup db");
@@ -119,13 +102,13 @@ class BackupsTest {
                 .containsPattern("skep_backup_late\\{[^}]*} 1")
                 .containsPattern("skep_backup_failed\\{[^}]*} 0");
 
-        fleet.write("b", STATE + "empty", Long.toString(clock.now().getEpochSecond()));
+        world.write("b", STATE + "empty", Long.toString(clock.now().getEpochSecond()));
         assertThat(run(0, "status"))
                 .contains("The last backup of volume db found no files")
                 .doesNotContain("late");
 
         for (int round = 0; round < 2; round++) {
-            fleet.write("b", STATE + "failure", "restic backup: no space");
+            world.write("b", STATE + "failure", "restic backup: no space");
             assertThat(run(0, "status")).contains("The last backup of volume db failed: restic backup: no space");
             assertThat(run(0, "status -json")).contains("\"last_error\":\"restic backup: no space\"");
             run(0, "volume backup volume.db");
@@ -135,15 +118,15 @@ class BackupsTest {
 
     @Test
     void a_lost_volume_is_a_problem_and_its_snapshots_can_still_be_listed() {
-        fleet.cut("b", Duration.ofDays(1));
+        world.cut("b", Duration.ofDays(1));
         assertThat(run(0, "status")).contains("Volume db is unreachable");
         assertThat(run(0, "volume snapshots db")).contains("no snapshots");
         assertThat(run(0, "volume list"))
                 .contains("db b unreachable unknown unknown", "The copies on b could not be read");
         assertThat(run(1, "volume restore db")).contains("cannot be reached");
 
-        fleet.repair();
-        fleet.vanish("b");
+        world.repair();
+        world.vanish("b");
         assertThat(run(0, "status")).contains("Volume db is lost").doesNotContain("volume.db was changed");
         assertThat(run(0, "volume snapshots db -json")).contains("\"snapshots\":[");
         assertThat(run(1, "volume restore db")).contains("b is not in the swarm", "apply -exclude=volume.db");
@@ -156,11 +139,11 @@ class BackupsTest {
         apply(TOPOLOGY.replace("backup {", "backup {\n drill { command = [\"true\"] }"));
         String state = STATE.replace("backup/", "backup-drill/");
         long yesterday = clock.now().minus(Duration.ofHours(30)).getEpochSecond();
-        fleet.write("b", state + "good", Long.toString(yesterday));
+        world.write("b", state + "good", Long.toString(yesterday));
         assertThat(run(0, "status"))
                 .contains("LAST PROVEN RESTORE db b active none yet 30 hours ago files b active no backups no drill");
 
-        fleet.write("b", state + "failure", "the check exited with 1");
+        world.write("b", state + "failure", "the check exited with 1");
         assertThat(run(0, "status"))
                 .contains("The last drill of volume db failed: the check exited with 1", "volume drill db");
         assertThat(run(0, "status -prometheus"))
@@ -170,7 +153,7 @@ class BackupsTest {
         assertThat(run(0, "status")).doesNotContain("of volume db");
 
         apply(TOPOLOGY);
-        assertThat(fleet.file("b", "/etc/skep/timers/volume-db.backup-drill")).isEmpty();
+        assertThat(world.file("b", "/etc/skep/timers/volume-db.backup-drill")).isEmpty();
     }
 
     @Test
@@ -181,7 +164,7 @@ class BackupsTest {
                 .contains("restored from snapshot 00000000", "The newest snapshot, 00000003", "failed its drill");
         assertThat(run(1, "volume restore db -snapshot=00000001")).contains("old and is incomplete");
 
-        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8000");
+        world.write("b", SimulatedVolumes.seriesFile("db"), "8000");
         run(0, "apply -refresh-only -auto-approve");
         repositoryHas("b", "db,series:8000", "db,series:9000");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000000", "is of another volume");
@@ -192,7 +175,7 @@ class BackupsTest {
         repositoryHas("b", "db:failed-drill", "db");
         assertThat(run(1, "volume restore db")).contains("from snapshot 00000001", "may have the same fault");
 
-        fleet.vanish("b");
+        world.vanish("b");
         repositoryHas("a", "db,series:8000", "db,series:9000", "db:incomplete");
         assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000000");
         repositoryHas("a", "db:incomplete");
@@ -201,10 +184,10 @@ class BackupsTest {
 
     @Test
     void the_snapshots_after_a_restore_count_even_if_the_state_missed_its_series() {
-        fleet.write("b", SimulatedVolumes.seriesFile("db"), "8000");
+        world.write("b", SimulatedVolumes.seriesFile("db"), "8000");
         run(0, "apply -refresh-only -auto-approve");
 
-        fleet.vanish("b");
+        world.vanish("b");
         repositoryHas("a", "db,series:8001", "db,series:8002", "db,series:9000");
         assertThat(run(0, "plan -replace=volume.files")).contains("This plan restores snapshot 00000001");
     }
@@ -212,12 +195,12 @@ class BackupsTest {
     @Test
     void a_new_volume_whose_repository_has_snapshots_is_not_created_empty_unasked() throws IOException {
         apply(TOPOLOGY.replaceFirst("(?s)volume \"db\".*?\n}", ""));
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         run(0, "plan -out=unaware.plan");
         repositoryHas("b", "db");
 
         assertThat(run(6, "apply unaware.plan")).contains("volume db was not created empty", "-replace=volume.db");
-        assertThat(fleet.file("b", "/var/lib/docker/volumes/db/skep-copy")).isEmpty();
+        assertThat(world.file("b", "/var/lib/docker/volumes/db/skep-copy")).isEmpty();
         assertThat(run(0, "volume snapshots db")).contains("00000000");
         assertThat(run(0, "plan")).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
 
@@ -232,7 +215,7 @@ class BackupsTest {
 
     @Test
     void the_script_of_an_earlier_release_is_a_warning_until_the_timer_is_replaced() {
-        fleet.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
+        world.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
         assertThat(run(0, "plan -detailed-exitcode")).contains("Backup script is outdated", "-replace=backup.db");
         assertThat(run(0, "status")).contains("script of volume db is outdated").doesNotContain("changed outside");
 
@@ -244,8 +227,8 @@ class BackupsTest {
 
     @Test
     void the_apply_that_starts_a_keeper_also_replaces_the_script_of_an_earlier_release() {
-        fleet.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
-        fleet.write("b", SimulatedVolumes.unkeptFile("db"), "");
+        world.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
+        world.write("b", SimulatedVolumes.unkeptFile("db"), "");
 
         assertThat(run(0, "apply -auto-approve")).contains("\"outdated\" -> \"active\"");
 
@@ -281,16 +264,14 @@ class BackupsTest {
     void a_backup_whose_settings_are_ignored_still_follows_its_volume() throws IOException {
         apply(TOPOLOGY.replace("host = host.b\n", "host = host.a\n lifecycle { ignore_changes = [backup] }\n"));
 
-        assertThat(fleet.file("a", STATE + "environment")).isPresent();
-        assertThat(fleet.file("b", STATE + "environment")).isEmpty();
+        assertThat(world.file("a", STATE + "environment")).isPresent();
+        assertThat(world.file("b", STATE + "environment")).isEmpty();
     }
 
     @Test
     void a_volume_is_not_forgotten_in_the_plan_that_destroys_its_host() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.substring(0, TOPOLOGY.indexOf("host \"b\""))
-                        + "removed {\n from = volume.db\n lifecycle { destroy = false }\n}\n");
+        writeTopology(TOPOLOGY.substring(0, TOPOLOGY.indexOf("host \"b\""))
+                + "removed {\n from = volume.db\n lifecycle { destroy = false }\n}\n");
 
         assertThat(run(8, "plan"))
                 .contains("Volume would be lost with its host")
@@ -299,10 +280,8 @@ class BackupsTest {
 
     @Test
     void a_targeted_move_to_a_new_host_installs_rsync_there() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replace("host = host.b\n", "host = host.c\n")
-                        + "host \"c\" {\n driver \"simulated\" {}\n engine {}\n swarm { role = \"worker\" }\n}\n");
+        writeTopology(TOPOLOGY.replace("host = host.b\n", "host = host.c\n")
+                + "host \"c\" {\n driver \"simulated\" {}\n engine {}\n swarm { role = \"worker\" }\n}\n");
 
         run(0, "apply -target=volume.db -auto-approve");
 
@@ -326,20 +305,18 @@ class BackupsTest {
 
     @Test
     void the_timer_does_not_wait_for_a_host_that_is_given_up() throws IOException {
-        fleet.cut("b", Duration.ofDays(1));
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replaceFirst("(?s)host \"b\".*?\n}", "").replace("host.b", "host.a"));
+        world.cut("b", Duration.ofDays(1));
+        writeTopology(TOPOLOGY.replaceFirst("(?s)host \"b\".*?\n}", "").replace("host.b", "host.a"));
 
         run(0, "apply -replace=volume.db -replace=volume.files -auto-approve");
 
-        assertThat(fleet.file("a", STATE + "environment")).isPresent();
+        assertThat(world.file("a", STATE + "environment")).isPresent();
         run(0, "plan -detailed-exitcode");
     }
 
     @Test
     void a_rehearsal_leaves_the_backups_out() throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + "network \"back\" {}\n");
+        writeTopology(TOPOLOGY + "network \"back\" {}\n");
 
         assertThat(run(0, "rehearse")).contains("Volumes are not backed up");
     }
@@ -350,20 +327,18 @@ class BackupsTest {
                 .mapToObj(index -> "{\"id\":\"%08d\",\"time\":\"2020-01-0%dT00:00:00Z\",\"tags\":[\"%s\"]}"
                         .formatted(index, index + 1, tags[index].replace(",", "\",\"")))
                 .collect(Collectors.joining(",", "[", "]"));
-        fleet.write(host, BackupType.SIMULATED_SNAPSHOTS, json);
+        world.write(host, BackupType.SIMULATED_SNAPSHOTS, json);
     }
 
     private String apply(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
+        writeTopology(topology);
         String output = run(0, "apply -auto-approve");
         run(0, "plan -detailed-exitcode");
         return output;
     }
 
     private String run(int exit, String command) {
-        RunResult result = new SimulatedSkep(directory, fleet, clock)
-                .with(Map.of("SKEP_VAR_password", password))
-                .run(command.split(" ", -1));
+        RunResult result = skep.with(Map.of("SKEP_VAR_password", password)).run(command.split(" ", -1));
         String output = (result.out() + result.err()).replaceAll("\\s+", " ");
         assertThat(result.exit()).as(output).isEqualTo(exit);
         assertThat(output).doesNotContain("hunter");

@@ -3,18 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep bundle} and hosts that install their engine from the resulting bundle. */
-class BundleTest {
+class BundleTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             host "web" {
@@ -26,44 +21,26 @@ class BundleTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
-
     @BeforeEach
     void createTopologyAndEngineArchive() throws Exception {
-        world.close();
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         createEngineArchive();
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
     }
 
     @Test
     void a_topology_with_a_missing_bundle_applies_once_the_bundle_is_created() {
-        RunResult planResult = skep.run("plan");
-        assertThat(planResult.exit()).isEqualTo(1);
+        RunResult planResult = expect(1, "plan");
         assertThat(planResult.err().replaceAll("\\s+", " "))
                 .contains("Unusable bundle", "engine.web (main.hcl:3:3)", "site.skepbundle does not exist");
 
-        RunResult bundleResult = skep.run("bundle", "-archive=docker-28.5.2.tgz");
-        assertThat(bundleResult.exit()).as(bundleResult.err()).isZero();
+        RunResult bundleResult = expect(0, "bundle", "-archive=docker-28.5.2.tgz");
         assertThat(bundleResult.out())
                 .startsWith("packing docker-28.5.2.tgz, 1 MB\n")
                 .endsWith("site.skepbundle (1 MB): the engine from docker-28.5.2.tgz and 0 images for amd64.\n");
 
-        RunResult applyResult = skep.run("apply", "-auto-approve");
-        assertThat(applyResult.exit()).as(applyResult.err()).isZero();
+        RunResult applyResult = expect(0, "apply", "-auto-approve");
         assertThat(applyResult.out()).contains("docker-28.5.2.tgz");
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertNoChanges();
     }
 
     @Test
@@ -72,9 +49,7 @@ class BundleTest {
         assertThat(skep.run("bundle", "-archive=docker-28.5.2.tgz", "-packages").err())
                 .contains("a bundle contains only one engine");
 
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                "service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
+        writeTopology("service \"web\" {\n  image = \"web@sha256:" + "ab".repeat(32) + "\"\n}\n");
         assertThat(skep.run("bundle").err())
                 .contains("service.web (main.hcl:1:1) references image web@sha256:" + "ab".repeat(32) + " by digest");
         assertThat(directory.resolve("site.skepbundle")).doesNotExist();

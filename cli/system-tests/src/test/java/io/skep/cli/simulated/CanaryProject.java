@@ -2,14 +2,13 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.simulated.CanaryField.Way;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
@@ -35,7 +34,6 @@ import java.io.InputStream;
 import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +138,7 @@ final class CanaryProject {
 
     /** Plans against an empty state without connecting to anything, which works for every driver. Returns the errors. */
     String planOffline(Components components) {
-        CommandContext context = context(new PrintWriter(Writer.nullWriter()), components);
+        CommandContext context = runner(components).silentContext();
         LoadedTopology loaded = LoadedTopology.read(SkepCommand.inDirectory(directory, context), components, List.of());
         List<Diagnostic> problems = new ArrayList<>(loaded.problems());
         storesInClear =
@@ -176,7 +174,7 @@ final class CanaryProject {
 
     /** Creates the state with the same lineage in every project, so that each slow digest is computed only once. */
     CanaryProject withState() {
-        SkepCommand.inDirectory(directory, context(new PrintWriter(Writer.nullWriter()), Components.real()))
+        SkepCommand.inDirectory(directory, runner(Components.real()).silentContext())
                 .store()
                 .create("fields", LINEAGE);
         return this;
@@ -199,7 +197,7 @@ final class CanaryProject {
         PrintWriter out = new PrintWriter(new PipedWriter(lines));
         Thread server = Thread.ofPlatform().start(() -> {
             try (out) {
-                Main.run(List.of("-chdir=" + directory, "ui"), context(out, Components.real()));
+                runner(Components.real()).run(out, Writer.nullWriter(), "ui");
             }
         });
         try {
@@ -224,15 +222,8 @@ final class CanaryProject {
         }
     }
 
-    private CommandContext context(PrintWriter out, Components components) {
-        return new CommandContext(
-                InputStream.nullInputStream(),
-                out,
-                new PrintWriter(new StringWriter()),
-                Map.of(),
-                _ -> Terminal.NONE,
-                clock,
-                () -> components);
+    private CommandRunner runner(Components components) {
+        return new CommandRunner(directory, Map.of(), clock, () -> components);
     }
 
     /** Returns where a canary was printed since the last call. */

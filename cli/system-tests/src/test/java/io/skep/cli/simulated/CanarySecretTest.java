@@ -3,12 +3,9 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.log.DebugLog;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -16,12 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Isolated, because the debug log belongs to the process. {@code SecretsAndConfigsTest} repeats this over SSH. */
 @Isolated
-class CanarySecretTest {
+class CanarySecretTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -43,17 +39,13 @@ class CanarySecretTest {
             """;
 
     private final StringBuilder outputs = new StringBuilder();
-    private SimulatedWorld world;
-    private SimulatedSkep skep;
     private Path log;
 
     @BeforeEach
-    void setUp(@TempDir Path directory) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+    void setUp() throws IOException {
+        writeTopology(TOPOLOGY);
         log = directory.resolve("debug.log");
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock).with(Map.of("SKEP_LOG_PATH", log.toString()));
+        skep = skep.with(Map.of("SKEP_LOG_PATH", log.toString()));
     }
 
     @AfterEach
@@ -63,8 +55,8 @@ class CanarySecretTest {
 
     @Test
     void a_secret_appears_in_no_report_and_not_in_the_debug_log() {
-        succeed("apply -auto-approve -var=password=canary-one");
-        succeed("apply -auto-approve -var=password=canary-two");
+        runSuccessfully("apply -auto-approve -var=password=canary-one");
+        runSuccessfully("apply -auto-approve -var=password=canary-two");
         runReports(0);
 
         assertThat(outputs)
@@ -74,20 +66,20 @@ class CanarySecretTest {
 
     @Test
     void a_secret_that_a_crashing_task_prints_appears_in_no_report() {
-        succeed("apply -auto-approve -var=password=canary-one");
+        runSuccessfully("apply -auto-approve -var=password=canary-one");
         world.swarms().forEach(swarm -> swarm.crashes("web:1", "cannot log in with canary-two"));
         RunResult failed = run("apply -auto-approve -var=password=canary-two");
         assertThat(failed.exit()).as(failed.out() + failed.err()).isNotZero();
         runReports(1);
 
-        assertThat(succeed("history 2")).contains("Error: service.web", "non-zero exit (1)");
+        assertThat(runSuccessfully("history 2")).contains("Error: service.web", "non-zero exit (1)");
         assertNoCanary();
     }
 
     private void runReports(int doctorExitCode) {
         String variable = " -var=password=canary-two";
         for (String report : List.of("status -prometheus", "history", "history 2", "history 2 -json")) {
-            succeed(report + variable);
+            runSuccessfully(report + variable);
         }
         assertThat(run("doctor" + variable).exit()).isEqualTo(doctorExitCode);
         assertThat(run("doctor -json" + variable).out()).contains("\"findings\"");
@@ -102,7 +94,7 @@ class CanarySecretTest {
                 .doesNotContain("canary", base64, "SWMTKN");
     }
 
-    private String succeed(String command) {
+    private String runSuccessfully(String command) {
         RunResult result = run(command);
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();

@@ -8,21 +8,17 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests applying a plan when the cloud has no capacity for its hosts. */
-class CapacityShortagesTest {
+class CapacityShortagesTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -67,22 +63,21 @@ class CapacityShortagesTest {
         public void destroy(Site site, HostTag tag) {}
     }
 
-    @Test
-    void reports_hosts_with_the_same_shortage_once_with_a_count(@TempDir Path directory) throws IOException {
+    @BeforeAll
+    static void registerDriver() {
         Drivers.register(new NoCapacityDriver());
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        FakePace clock = new FakePace();
-        try (SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE)) {
-            RunResult result = new SimulatedSkep(directory, simulation, clock).run("apply", "-auto-approve");
+    }
 
-            assertThat(result.exit()).isEqualTo(6);
-            assertThat(result.out()).contains("  No m.large is available in north-1a (Exhausted)\n");
-            assertThat(result.err().replaceAll("\\s+", " "))
-                    .containsOnlyOnce("7 of 9 hosts could not be created")
-                    .containsOnlyOnce("No m.large capacity is available in north-1a (Exhausted) for host.worker[0], ")
-                    .containsOnlyOnce(" and 2 more. The cloud provider reported: No capacity left. Choose other zones.")
-                    .containsOnlyOnce("1 of 9 hosts could not be created")
-                    .containsOnlyOnce("in north-1b (Exhausted) for host.gate.");
-        }
+    @Test
+    void reports_hosts_with_the_same_shortage_once_with_a_count() throws IOException {
+        writeTopology(TOPOLOGY);
+        RunResult result = expect(6, "apply", "-auto-approve");
+        assertThat(result.out()).contains("  No m.large is available in north-1a (Exhausted)\n");
+        assertThat(result.err().replaceAll("\\s+", " "))
+                .containsOnlyOnce("7 of 9 hosts could not be created")
+                .containsOnlyOnce("No m.large capacity is available in north-1a (Exhausted) for host.worker[0], ")
+                .containsOnlyOnce(" and 2 more. The cloud provider reported: No capacity left. Choose other zones.")
+                .containsOnlyOnce("1 of 9 hosts could not be created")
+                .containsOnlyOnce("in north-1b (Exhausted) for host.gate.");
     }
 }

@@ -2,26 +2,18 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.document.SwarmTask;
-import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests volumes that are declared on a host, on three simulated managers. */
-class DeclaredVolumesTest {
+class DeclaredVolumesTest extends FleetFixture {
 
     private static final String VOLUME = """
             volume "db" { host = host.m["alpha"] }
@@ -48,22 +40,6 @@ class DeclaredVolumesTest {
     private static final String DATA = SimulatedVolumes.dataFile("db");
     private static final int REFUSED = 8;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet;
-
-    @BeforeEach
-    void createFleet() {
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-    }
-
-    @AfterEach
-    void close() {
-        fleet.close();
-    }
-
     @Test
     void changing_the_host_moves_the_data_and_keeps_the_old_copy() throws IOException {
         create(TOPOLOGY.replace("source = \"db\"", "source = volume.db.name"));
@@ -77,7 +53,7 @@ class DeclaredVolumesTest {
         assertThat(run(0, ON_BRAVO, "apply", "next.plan")).contains("alpha keeps its old copy as the volume db.old-1");
 
         assertRunsWithData("bravo", ON_BRAVO);
-        assertThat(fleet.file("alpha", SimulatedVolumes.dataFile("db.old-1"))).contains("rows");
+        assertThat(world.file("alpha", SimulatedVolumes.dataFile("db.old-1"))).contains("rows");
     }
 
     @Test
@@ -136,7 +112,7 @@ class DeclaredVolumesTest {
         String other = holder.equals("alpha") ? "bravo" : "alpha";
         assertThat(run(REFUSED, TOPOLOGY.replace("m[\"alpha\"]", "m[\"" + other + "\"]"), "plan"))
                 .contains("service.db uses a volume named db on " + holder);
-        fleet.write(holder, DATA, "rows");
+        world.write(holder, DATA, "rows");
 
         assertThat(run(REFUSED, TOPOLOGY.replace("m[\"alpha\"]", "m[\"" + other + "\"]"), "plan"))
                 .contains("Volume has data on another host", "set host = host.m[\"" + holder + "\"]");
@@ -149,7 +125,7 @@ class DeclaredVolumesTest {
 
     @Test
     void a_stacks_volume_is_declared_by_its_name_in_docker() throws IOException {
-        Files.writeString(directory.resolve("compose.yaml"), """
+        write("compose.yaml", """
                 services:
                   db: { image: "postgres:17", volumes: ["data:/data"] }
                 volumes:
@@ -184,10 +160,10 @@ class DeclaredVolumesTest {
     void a_move_that_cannot_succeed_is_refused_before_anything_stops() throws IOException {
         create(TOPOLOGY);
 
-        fleet.fillDisk("bravo", true);
+        world.fillDisk("bravo", true);
         assertThat(run(REFUSED, ON_BRAVO, "plan")).contains("the data takes 4 B, and bravo has 0 B free");
-        fleet.fillDisk("bravo", false);
-        fleet.write("bravo", DATA, "another service's rows");
+        world.fillDisk("bravo", false);
+        world.write("bravo", DATA, "another service's rows");
         assertThat(run(REFUSED, ON_BRAVO, "plan"))
                 .contains("bravo already has a volume named db that skep did not create");
         assertThat(run(
@@ -216,15 +192,15 @@ class DeclaredVolumesTest {
 
         assertThat(run(10, ON_BRAVO, "apply", "-auto-approve")).contains("the data and the service are back on alpha");
 
-        assertThat(fleet.file("alpha", DATA)).contains("rows");
-        assertThat(fleet.file("bravo", DATA)).isEmpty();
+        assertThat(world.file("alpha", DATA)).contains("rows");
+        assertThat(world.file("bravo", DATA)).isEmpty();
         assertThat(run(0, ON_BRAVO, "plan")).contains("volume.db: alpha -> bravo");
     }
 
     @Test
     void a_lost_volume_starts_empty_only_with_consent() throws IOException {
         create(TOPOLOGY);
-        fleet.vanish("alpha");
+        world.vanish("alpha");
 
         assertThat(run(REFUSED, TOPOLOGY, "apply", "-auto-approve"))
                 .contains("Volume is lost", "apply -replace=volume.db");
@@ -239,7 +215,7 @@ class DeclaredVolumesTest {
     @Test
     void a_host_that_does_not_respond_has_not_lost_its_volume() throws IOException {
         create(TOPOLOGY);
-        fleet.cut("alpha", Duration.ofDays(1));
+        world.cut("alpha", Duration.ofDays(1));
 
         assertThat(run(REFUSED, ON_BRAVO.replace("\"alpha\", ", ""), "plan"))
                 .contains("Volume's host does not respond");
@@ -255,7 +231,7 @@ class DeclaredVolumesTest {
                 .contains("moved { from = volume.db to = volume.data }");
         assertThat(run(0, unused, "apply", "-auto-approve")).contains("Lost for good: volume.db (the data)");
 
-        assertThat(fleet.file("alpha", DATA)).isEmpty();
+        assertThat(world.file("alpha", DATA)).isEmpty();
     }
 
     @Test
@@ -317,18 +293,14 @@ class DeclaredVolumesTest {
 
     private void create(String topology) throws IOException {
         run(0, topology, "apply", "-auto-approve");
-        fleet.write("alpha", DATA, "rows");
+        world.write("alpha", DATA, "rows");
         assertRunsWithData("alpha", topology);
     }
 
     private void assertRunsWithData(String host, String topology) throws IOException {
         assertThat(runningTasks()).extracting(this::hostOf).containsExactly(host);
-        assertThat(fleet.file(host, DATA)).contains("rows");
+        assertThat(world.file(host, DATA)).contains("rows");
         run(0, topology, "plan", "-detailed-exitcode");
-    }
-
-    private FakeSwarm swarm() {
-        return fleet.swarms().iterator().next();
     }
 
     private List<? extends JsonNode> runningTasks() {
@@ -339,8 +311,8 @@ class DeclaredVolumesTest {
     }
 
     private String hostOf(JsonNode task) {
-        return fleet.names().stream()
-                .filter(name -> fleet.engine(name)
+        return world.names().stream()
+                .filter(name -> world.engine(name)
                         .member()
                         .nodeId()
                         .equals(task.path("NodeID").asString()))
@@ -349,9 +321,7 @@ class DeclaredVolumesTest {
     }
 
     private String run(int exit, String topology, String... arguments) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        SimulatedSkep.RunResult result = new SimulatedSkep(directory, fleet, clock).run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
+        writeTopology(topology);
+        return unwrappedOutput(exit, arguments);
     }
 }

@@ -3,31 +3,19 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep doctor} on the simulated fleet. */
-class DoctorTest {
-
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+class DoctorTest extends FleetFixture {
 
     @BeforeEach
     void writeTopologyWithTwoHosts() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), """
+        writeTopology("""
                 skep { name = "shop" }
                 host "a" {
                   driver "simulated" {}
@@ -47,9 +35,7 @@ class DoctorTest {
     void healthy_hosts_and_open_ports_are_shown_as_matrices() {
         skep.run("apply", "-auto-approve");
 
-        RunResult result = skep.run("doctor");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "doctor");
         assertThat(result.out())
                 .containsPattern("a +29.0.2\\+dfsg1 +active +6.1.0 +20480 MB +ok +1500")
                 .containsPattern("2377/tcp +to a\\nfrom b +open")
@@ -67,14 +53,12 @@ class DoctorTest {
                 Files.readString(topology)
                         .replace("\"a\" {", "\"a\" {\ncount = 3")
                         .replace("\"b\" {", "\"b\" {\ncount = 12"));
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        succeed("apply", "-auto-approve");
         world.delay("a-2", Duration.ofMillis(150));
         world.delay("b-9", Duration.ofMillis(300));
         world.block("a-1");
 
-        RunResult result = skep.run("doctor", "-no-ports");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "doctor", "-no-ports");
         assertThat(result.out())
                 .containsPattern("from b-9 +300.4 +\\? +450.4")
                 .contains("and 2 more, none of them slower.", "Warning: a-0: a round trip to manager a-2 takes 150 ms")
@@ -91,17 +75,13 @@ class DoctorTest {
         skep.run("apply", "-auto-approve");
         world.cut("b", Duration.ofHours(1));
 
-        RunResult result = skep.run("doctor", "-no-ports", "-json");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "doctor", "-no-ports", "-json");
         assertThat(result.out()).contains("{\"severity\":\"error\",\"check\":\"reach\",\"host\":\"b\"");
     }
 
     @Test
     void skips_hosts_that_do_not_exist_yet() {
-        RunResult result = skep.run("doctor");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "doctor");
         assertThat(result.out()).doesNotContain("from a");
     }
 
@@ -111,9 +91,7 @@ class DoctorTest {
         Files.writeString(topology, Files.readString(topology).replace("engine {}", "engine { version = \"99.1\" }"));
         assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
 
-        RunResult result = skep.run("doctor", "-no-ports");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
+        RunResult result = expect(1, "doctor", "-no-ports");
         assertThat(result.out()).contains("Error: engine.a has an unfinished change");
     }
 }

@@ -3,29 +3,23 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@code skep drain}, {@code skep activate} and {@code skep rebalance} on a simulated swarm of one manager and
  * three workers.
  */
-class DrainTest {
+class DrainTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -63,35 +57,24 @@ class DrainTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
     private final List<String> replicaShortfalls = new ArrayList<>();
     private boolean monitoring;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+
+    @Override
+    Fate fate() {
+        return new ReplicaMonitor();
+    }
 
     @BeforeEach
     void createSwarm() throws IOException {
-        world.close();
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ReplicaMonitor());
-        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         monitoring = true;
     }
 
-    @AfterEach
-    void close() {
-        world.close();
-    }
-
     @Test
     void drain_moves_all_tasks_and_keeps_start_first_services_at_full_replicas() {
-        RunResult result = skep.run("drain", "delta", "host.worker[\"echo\"]");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "drain", "delta", "host.worker[\"echo\"]");
         assertThat(result.out())
                 .contains("Drain delta: done", "Drain echo: done")
                 .contains(
@@ -149,14 +132,12 @@ class DrainTest {
     void rebalance_moves_tasks_to_a_reactivated_host() {
         skep.run("drain", "delta");
 
-        RunResult activated = skep.run("activate", "delta");
-        assertThat(activated.exit()).as(activated.err()).isZero();
+        succeed("activate", "delta");
         assertThat(skep.run("activate", "delta").out()).contains("already active");
         assertThat(skep.run("plan").out()).contains("No changes.");
         assertThat(tasksPerHost()).isEqualTo(Map.of("echo", 3L, "foxtrot", 3L));
 
-        RunResult unapproved = skep.run("rebalance");
-        assertThat(unapproved.exit()).isEqualTo(1);
+        RunResult unapproved = expect(1, "rebalance");
         assertThat(unapproved.out())
                 .contains("~ service.web (start-first, 1 at a time): delta has 0, echo has 3, foxtrot has 3");
         assertThat(unapproved.err()).contains("rebalance -auto-approve");
@@ -164,8 +145,7 @@ class DrainTest {
                 .contains("{\"type\":\"rebalance\",\"services\":[{\"address\":\"service.web\"")
                 .contains("\"tasks\":{\"delta\":0,\"echo\":3,\"foxtrot\":3}");
 
-        RunResult rebalanced = skep.run("rebalance", "-auto-approve");
-        assertThat(rebalanced.exit()).as(rebalanced.err()).isZero();
+        RunResult rebalanced = expect(0, "rebalance", "-auto-approve");
         assertThat(rebalanced.out()).contains("Rebalance the tasks of service web", "Rebalanced 1 service.");
         assertThat(tasksPerHost()).isEqualTo(Map.of("delta", 2L, "echo", 2L, "foxtrot", 2L));
 
@@ -210,8 +190,7 @@ class DrainTest {
         assertThat(allWorkers.err()).contains("no other node accepts tasks");
         assertThat(availability("delta")).isEqualTo("active");
 
-        RunResult forced = skep.run("drain", "delta", "-force");
-        assertThat(forced.exit()).as(forced.err()).isZero();
+        succeed("drain", "delta", "-force");
         assertThat(availability("delta")).isEqualTo("drain");
     }
 
@@ -220,15 +199,14 @@ class DrainTest {
         // No node can pull the image, so replacement tasks fail to start.
         swarm().lacks(image());
 
-        RunResult refused = skep.run("drain", "delta");
-        assertThat(refused.exit()).isEqualTo(6);
+        RunResult refused = expect(6, "drain", "delta");
         assertThat(refused.out() + refused.err())
                 .contains("the replacements for the node's tasks did not start", "Fix the problem", " drain ");
         assertThat(availability("delta")).isEqualTo("active");
         assertThat(replicaShortfalls).isEmpty();
 
         swarm().has(image());
-        assertThat(skep.run("drain", "delta").exit()).isZero();
+        succeed("drain", "delta");
         assertThat(skep.run("plan").out()).contains("1 to change");
     }
 
@@ -243,10 +221,6 @@ class DrainTest {
         assertThat(skep.run("rebalance", "theirs").err())
                 .contains("Cannot rebalance service theirs because skep does not manage it");
         assertThat(skep.run("drain").exit()).isEqualTo(1);
-    }
-
-    private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
     }
 
     private int changeCount() {
@@ -289,10 +263,6 @@ class DrainTest {
         return counts;
     }
 
-    private void writeTopology(String text) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), text);
-    }
-
     /** Records every moment at which fewer tasks are running than the service has replicas. */
     private final class ReplicaMonitor implements Fate {
 
@@ -309,10 +279,5 @@ class DrainTest {
                 replicaShortfalls.add(tasksPerHost() + " after " + action + " on " + target);
             }
         }
-    }
-
-    /** Undoes line wrapping by collapsing all whitespace to single spaces. */
-    private static String unwrap(String text) {
-        return text.replaceAll("\\s+", " ");
     }
 }

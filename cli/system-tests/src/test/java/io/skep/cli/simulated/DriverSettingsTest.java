@@ -3,21 +3,14 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a plan interprets a driver block, without contacting any cloud. */
-class DriverSettingsTest {
+class DriverSettingsTest extends CommandFixture {
     private static final String CLOUD = "driver \"openstack\" { ssh_from = [\"198.51.100.7/32\"]  SETTINGS }";
-
-    @TempDir
-    private Path directory;
 
     @Test
     void accepts_docker_machine_flags_as_settings_in_their_original_units() throws IOException {
@@ -73,7 +66,7 @@ class DriverSettingsTest {
             """)
     void plans_a_private_host_behind_a_jump_host_on_the_built_in_clouds(String driver, String settings)
             throws IOException {
-        Files.writeString(directory.resolve("gate.hcl"), "host \"gate\" { driver \"simulated\" {} }\n");
+        write("gate.hcl", "host \"gate\" { driver \"simulated\" {} }\n");
         String block = "driver \"" + driver + "\" { " + settings + "\njump { host = host.gate }\nport = PORT }";
 
         assertThat(plan(block.replace("PORT", "2222"), ""))
@@ -83,11 +76,9 @@ class DriverSettingsTest {
     }
 
     private String plan(String driver, String swarm) throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
+        writeTopology(
                 "host \"a\" {\n" + driver + "\nengine {}\nswarm { role = \"manager\" }\n}\nswarm { " + swarm + " }\n");
-        RunResult result =
-                new SimulatedSkep(directory, new FakePace()).run("plan", "-refresh=false", "-skip-preflight");
+        RunResult result = skep.run("plan", "-refresh=false", "-skip-preflight");
         return (result.out() + result.err()).replaceAll("\\s+", " ");
     }
 }

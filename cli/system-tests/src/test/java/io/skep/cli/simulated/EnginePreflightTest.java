@@ -3,17 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,33 +17,22 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies that an engine change that cannot succeed is refused before any node is drained, or is rolled back on the
  * first node.
  */
-class EnginePreflightTest {
+class EnginePreflightTest extends FleetFixture {
 
     private static final String DAEMON_JSON = "/etc/docker/daemon.json";
     private static final List<String> HOSTS = List.of("a", "b", "c");
 
-    @TempDir
-    private Path directory;
-
     private final AtomicInteger restarts = new AtomicInteger();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+
+    @Override
+    Fate fate() {
+        return beforeEachCall((_, action) -> restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0));
+    }
 
     @BeforeEach
     void createManagerAndTwoWorkers() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
-            @Override
-            public void before(String target, String action) {
-                restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
-            }
-
-            @Override
-            public void after(String target, String action) {}
-        });
-        skep = new SimulatedSkep(directory, world, clock);
         writeTopology("27.5", "");
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        succeed("apply", "-auto-approve");
         restarts.set(0);
     }
 
@@ -67,7 +52,7 @@ class EnginePreflightTest {
         assertRefused(skep.run("apply", "-auto-approve"), reason);
 
         writeTopology("27.5", "");
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        assertNoChanges();
     }
 
     @Test
@@ -105,8 +90,8 @@ class EnginePreflightTest {
         assertRefused(skep.run("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
 
         writeTopology("27.5", "options = { live-restore = false }");
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
-        assertThat(skep.run("doctor").exit()).isZero();
+        succeed("apply", "-auto-approve");
+        succeed("doctor");
     }
 
     @Test
@@ -115,9 +100,7 @@ class EnginePreflightTest {
                 HOSTS.stream().map(host -> world.file(host, DAEMON_JSON)).toList();
         writeTopology("27.5", "log_opts = { max-size = \"ten\" }");
 
-        RunResult result = skep.run("apply", "-auto-approve", "-skip-preflight");
-
-        assertThat(result.exit()).as(result.out()).isEqualTo(6);
+        RunResult result = expect(6, "apply", "-auto-approve", "-skip-preflight");
         assertThat(result.out() + result.err()).contains("cannot start a container", "invalid size: 'ten'");
         assertThat(restarts)
                 .as("one restart with the new settings, one with the old")
@@ -148,6 +131,6 @@ class EnginePreflightTest {
                     }
                     """.formatted(host, version, setting, host.equals("a") ? "manager" : "worker"));
         }
-        Files.writeString(directory.resolve("main.hcl"), topology);
+        writeTopology(topology.toString());
     }
 }

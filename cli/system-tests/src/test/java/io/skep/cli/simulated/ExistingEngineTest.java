@@ -3,14 +3,10 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies that the first plan for an engine that skep did not install shows every restart and every setting that will
  * be overwritten.
  */
-class ExistingEngineTest {
+class ExistingEngineTest extends FleetFixture {
 
     private static final String RESTART = "Docker Engine will restart";
     private static final String OVERWRITE = "Existing engine settings will be overwritten";
@@ -27,10 +23,12 @@ class ExistingEngineTest {
              "log-opts": {"max-size": "5m", "splunk-token": "canary"}}
             """;
 
-    @TempDir
-    private Path directory;
-
     private final AtomicInteger restarts = new AtomicInteger();
+
+    @Override
+    Fate fate() {
+        return beforeEachCall((_, action) -> restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0));
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -53,9 +51,9 @@ class ExistingEngineTest {
                     """)
     void the_first_plan_matches_what_apply_does(String setting, boolean restart, String overwritten)
             throws IOException {
-        SimulatedSkep skep = createHostWithExistingConfig("engine {}");
-        assertThat(skep.run("state", "rm", "engine.a").exit()).isZero();
-        writeTopology("engine {\n" + setting + "\n}");
+        createHostWithExistingConfig("engine {}");
+        succeed("state", "rm", "engine.a");
+        writeHost("engine {\n" + setting + "\n}");
 
         RunResult plan = skep.run("plan");
         restarts.set(0);
@@ -71,8 +69,8 @@ class ExistingEngineTest {
 
     @Test
     void reads_an_existing_daemon_json_even_if_no_engine_is_installed() throws IOException {
-        SimulatedSkep skep = createHostWithExistingConfig("");
-        writeTopology("engine { insecure_registries = [\"new:5000\"] }");
+        createHostWithExistingConfig("");
+        writeHost("engine { insecure_registries = [\"new:5000\"] }");
 
         RunResult plan = skep.run("plan");
 
@@ -83,34 +81,21 @@ class ExistingEngineTest {
 
     @Test
     void a_later_plan_shows_the_restart_of_an_engine_outside_the_swarm() throws IOException {
-        SimulatedSkep skep = createHostWithExistingConfig("engine {}");
-        writeTopology("engine { log_driver = \"local\" }");
+        createHostWithExistingConfig("engine {}");
+        writeHost("engine { log_driver = \"local\" }");
 
         RunResult plan = skep.run("plan");
 
         assertThat(plan.out() + plan.err()).contains(RESTART, "on a will restart because of log_driver");
     }
 
-    private SimulatedSkep createHostWithExistingConfig(String engine) throws IOException {
-        FakePace clock = new FakePace();
-        SimulatedWorld world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
-            @Override
-            public void before(String target, String action) {
-                restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0);
-            }
-
-            @Override
-            public void after(String target, String action) {}
-        });
-        SimulatedSkep skep = new SimulatedSkep(directory, world, clock);
-        writeTopology(engine);
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+    private void createHostWithExistingConfig(String engine) throws IOException {
+        writeHost(engine);
+        succeed("apply", "-auto-approve");
         world.write("a", "/etc/docker/daemon.json", EXISTING_DAEMON_JSON);
-        return skep;
     }
 
-    private void writeTopology(String engine) throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
+    private void writeHost(String engine) throws IOException {
+        writeTopology("host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
     }
 }

@@ -3,7 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -17,12 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code expires_after}, and the commands that run in many workspaces. */
-class ExpiryTest {
+class ExpiryTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             variable "lifetime" { default = "8h" }
@@ -37,56 +35,49 @@ class ExpiryTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedSkep skep;
-
     @BeforeEach
     void start() throws IOException {
-        skep = new SimulatedSkep(directory, clock);
-        write(TOPOLOGY);
+        writeTopology(TOPOLOGY);
     }
 
     @Test
     void destroys_a_topology_only_after_its_time() throws Exception {
-        assertThat(succeed("apply", "-auto-approve")).containsSubsequence("Start the clock", "host.alpha");
+        assertThat(output(0, "apply", "-auto-approve")).containsSubsequence("Start the clock", "host.alpha");
         clock.pause(Duration.ofHours(7).plusMinutes(30));
 
-        assertThat(succeed("status")).containsPattern("expires in (29|30)m");
-        assertThat(succeed("status", "-json")).containsPattern("\"expires_at\": ?\"\\d{4}-");
-        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("expires in", "Nothing was destroyed");
-        succeed("plan", "-detailed-exitcode");
+        assertThat(output(0, "status")).containsPattern("expires in (29|30)m");
+        assertThat(output(0, "status", "-json")).containsPattern("\"expires_at\": ?\"\\d{4}-");
+        assertThat(output(0, "destroy", "-expired", "-auto-approve")).contains("expires in", "Nothing was destroyed");
+        assertNoChanges();
 
         clock.pause(Duration.ofMinutes(31));
-        assertThat(succeed("status")).contains("The topology has expired");
+        assertThat(output(0, "status")).contains("The topology has expired");
         succeed("destroy", "-expired", "-auto-approve");
         assertThat(resources()).isEmpty();
-        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("no expiry");
+        assertThat(output(0, "destroy", "-expired", "-auto-approve")).contains("no expiry");
     }
 
     @Test
     void a_longer_lifetime_counts_from_the_first_apply_and_protects_before_it_is_applied() throws Exception {
         succeed("apply", "-auto-approve");
         clock.pause(Duration.ofHours(9).plusMinutes(30));
-        write(TOPOLOGY.replace("8h", "12h"));
+        writeTopology(TOPOLOGY.replace("8h", "12h"));
 
-        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("now sets a longer one");
+        assertThat(output(0, "destroy", "-expired", "-auto-approve")).contains("now sets a longer one");
         succeed("apply", "-auto-approve");
-        assertThat(succeed("status")).contains("expires in 2h");
+        assertThat(output(0, "status")).contains("expires in 2h");
         succeed("apply", "-auto-approve", "-replace=expiry.topology");
-        assertThat(succeed("status")).containsPattern("expires in (11h59m|12h00m)");
+        assertThat(output(0, "status")).containsPattern("expires in (11h59m|12h00m)");
     }
 
     @Test
     void never_destroys_a_topology_without_an_expiry() throws Exception {
         succeed("apply", "-auto-approve");
-        write(TOPOLOGY.replace("var.lifetime", "null"));
+        writeTopology(TOPOLOGY.replace("var.lifetime", "null"));
         succeed("apply", "-auto-approve");
         clock.pause(Duration.ofDays(400));
 
-        assertThat(succeed("destroy", "-expired", "-auto-approve")).contains("no expiry");
+        assertThat(output(0, "destroy", "-expired", "-auto-approve")).contains("no expiry");
         assertThat(resources()).contains("host.alpha").doesNotContain("expiry");
     }
 
@@ -116,11 +107,9 @@ class ExpiryTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"3d\"", "8", "\"0s\"", "\"-1h\"", "[]"})
     void rejects_a_lifetime_that_is_not_a_positive_duration(String value) throws IOException {
-        write(TOPOLOGY.replace("var.lifetime", value));
+        writeTopology(TOPOLOGY.replace("var.lifetime", value));
 
-        RunResult result = skep.run("validate");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "validate");
         assertThat(result.out() + result.err()).contains("main.hcl line 4", "positive duration");
     }
 
@@ -133,11 +122,11 @@ class ExpiryTest {
         String students =
                 IntStream.rangeClosed(1, 20).mapToObj("s%02d"::formatted).collect(Collectors.joining(","));
 
-        assertThat(succeed("apply", "-auto-approve", "-workspace=" + students))
+        assertThat(output(0, "apply", "-auto-approve", "-workspace=" + students))
                 .contains("[s01] Apply complete", "[s20] Apply complete", "20 succeeded, 0 did not");
         clock.pause(Duration.ofHours(9));
         succeed("apply", "-auto-approve", "-workspace=late");
-        assertThat(succeed("destroy", "-expired", "-all-workspaces", "-auto-approve"))
+        assertThat(output(0, "destroy", "-expired", "-all-workspaces", "-auto-approve"))
                 .contains("[late] The topology expires in", "21 succeeded")
                 .doesNotContain("[default]");
 
@@ -148,11 +137,9 @@ class ExpiryTest {
 
     @Test
     void a_failure_in_one_workspace_does_not_stop_the_others() throws IOException {
-        write(TOPOLOGY.replace("var.lifetime", "skep.workspace == \"a\" ? \"never\" : \"1h\""));
+        writeTopology(TOPOLOGY.replace("var.lifetime", "skep.workspace == \"a\" ? \"never\" : \"1h\""));
 
-        RunResult result = skep.run("apply", "-auto-approve", "-workspace=a", "-workspace=b");
-
-        assertThat(result.exit()).isEqualTo(6);
+        RunResult result = expect(6, "apply", "-auto-approve", "-workspace=a", "-workspace=b");
         assertThat(result.out()).contains("1 succeeded, 1 did not", "a: exit code 1");
         assertThat(resourcesIn("b")).contains("host.alpha");
         assertThat(skep.run("destroy", "-auto-approve", "-workspace=b,c").err()).contains("\"c\" does not exist");
@@ -169,16 +156,6 @@ class ExpiryTest {
         return resourcesIn("default");
     }
 
-    private String succeed(String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
-    }
-
-    private void write(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-    }
-
     @Test
     void the_crontab_in_the_guide_finds_skep_where_the_readme_installs_it() throws Exception {
         Path home = Path.of(System.getProperty("skep.home"));
@@ -192,9 +169,11 @@ class ExpiryTest {
         assertThat(crontab.getFirst().split("[=:]", -1)).contains(prefix + "/bin");
         succeed("apply", "-auto-approve");
         clock.pause(Duration.ofHours(9));
-        assertThat(succeed(crontab.getLast()
-                        .replaceFirst(".* skep -chdir=\\S+ ", "")
-                        .split(" ", -1)))
+        assertThat(output(
+                        0,
+                        crontab.getLast()
+                                .replaceFirst(".* skep -chdir=\\S+ ", "")
+                                .split(" ", -1)))
                 .contains("Destroy host alpha");
     }
 }

@@ -2,29 +2,23 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the life cycle of firewalls. {@code FirewallPacketsTest} tests what their rules do. */
-class FirewallTest {
+class FirewallTest extends FleetFixture {
 
     private static final String RULES = "/etc/skep/firewall/rules.nft";
     private static final String MEMBERS = "/etc/skep/firewall/members.nft";
@@ -61,18 +55,12 @@ class FirewallTest {
             swarm { data_path_port = 7789 }
             """;
 
-    @TempDir
-    private Path directory;
-
     private final List<String> operations = new CopyOnWriteArrayList<>();
     private volatile String failing = "nothing fails";
-    private SimulatedWorld fleet;
-    private SimulatedSkep skep;
 
-    @BeforeEach
-    void start() throws IOException {
-        FakePace clock = new FakePace();
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
+    @Override
+    Fate fate() {
+        return new Fate() {
             @Override
             public void before(String host, String operation) throws RemoteException {
                 operations.add(host + " " + operation);
@@ -83,42 +71,41 @@ class FirewallTest {
 
             @Override
             public void after(String host, String operation) {}
-        });
-        skep = new SimulatedSkep(directory, fleet, clock).with(Map.of("SKEP_VAR_office", "203.0.113.0/24"));
-        write(FIREWALL);
+        };
     }
 
-    @AfterEach
-    void stop() {
-        fleet.close();
+    @BeforeEach
+    void start() throws IOException {
+        skep = skep.with(Map.of("SKEP_VAR_office", "203.0.113.0/24"));
+        writeFirewall(FIREWALL);
     }
 
     @Test
     void is_planned_created_and_destroyed() {
-        assertThat(succeed("plan"))
+        assertThat(unwrappedOutput(0, "plan"))
                 .contains("Firewalls", "firewall.m1", "8000-8100/udp")
                 .doesNotContain("203.0.113");
 
         apply();
-        assertThat(fleet.file("m1", RULES).orElseThrow())
+        assertThat(world.file("m1", RULES).orElseThrow())
                 .contains("ip saddr 203.0.113.0/24 tcp dport 22 accept", "udp dport 7789 jump swarm");
         assertMembers("m1", "w1", "w2");
 
         succeed("destroy", "-auto-approve");
-        assertThat(fleet.names()).isEmpty();
+        assertThat(world.names()).isEmpty();
     }
 
     @Test
     void a_fleet_that_an_earlier_release_stored_has_an_empty_plan() {
         apply();
-        String current = fleet.file("m1", RULES).orElseThrow();
+        String current = world.file("m1", RULES).orElseThrow();
         String earlier = current.replaceAll("  chain direct \\{\n  }\n|.* jump direct\n", "")
                 .replace("ip6 daddr fe80", "ip6 saddr fe80")
                 .replaceAll("meta l4proto \\d+ ct original", "ct status dnat $0");
         assertThat(earlier).isNotEqualTo(current);
-        fleet.write("m1", RULES, earlier);
+        world.write("m1", RULES, earlier);
 
-        succeed("plan", "-detailed-exitcode");
+        assertNoChanges();
     }
 
     @Test
@@ -136,10 +123,10 @@ class FirewallTest {
         apply();
 
         succeed("apply", "-auto-approve", "-replace=host.worker*");
-        succeed("plan", "-detailed-exitcode");
+        assertNoChanges();
         assertMembers("m1", "w1", "w2");
 
-        fleet.vanish("w1");
+        world.vanish("w1");
         apply();
         assertMembers("m1", "w1", "w2");
     }
@@ -147,19 +134,19 @@ class FirewallTest {
     @Test
     void follows_the_replacement_of_every_manager() throws IOException {
         String managers = TOPOLOGY.replace("role = \"worker\"", "role = \"manager\"");
-        Files.writeString(directory.resolve("main.hcl"), managers.replace("FIREWALL", FIREWALL));
+        writeTopology(managers.replace("FIREWALL", FIREWALL));
         apply();
 
         succeed("apply", "-auto-approve", "-replace=host.*");
 
-        succeed("plan", "-detailed-exitcode");
+        assertNoChanges();
         assertMembers("m1", "w1", "w2");
     }
 
     @Test
     void an_unreachable_host_does_not_block_its_own_removal() {
         apply();
-        fleet.cut("w2", Duration.ofDays(1));
+        world.cut("w2", Duration.ofDays(1));
 
         apply("-var=workers=[\"w1\",\"w3\"]");
 
@@ -168,47 +155,48 @@ class FirewallTest {
 
     @Test
     void is_added_to_and_removed_from_a_running_swarm_without_touching_nodes() throws IOException {
-        write("");
+        writeFirewall("");
         apply();
 
-        write("firewall {}");
+        writeFirewall("firewall {}");
         succeed("apply", "-auto-approve", "-target=firewall.m1");
         assertThat(members("m1")).containsExactlyInAnyOrder("m1", "w1", "w2");
         assertThat(apply()).doesNotContain("node.");
-        assertThat(fleet.file("w1", RULES).orElseThrow()).contains("    tcp dport 22 accept");
-        assertThat(succeed("apply", "-auto-approve", "-replace=firewall*")).doesNotContain("node.");
+        assertThat(world.file("w1", RULES).orElseThrow()).contains("    tcp dport 22 accept");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve", "-replace=firewall*"))
+                .doesNotContain("node.");
         assertMembers("m1", "w1", "w2");
 
-        write("");
+        writeFirewall("");
         assertThat(apply()).doesNotContain("node.");
-        assertThat(fleet.file("m1", RULES)).isEmpty();
+        assertThat(world.file("m1", RULES)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({RULES + ",rules differ", MEMBERS + ",members differ"})
     void repairs_drift(String file, String status) {
         apply();
-        String original = fleet.file("w1", file).orElseThrow();
-        fleet.write("w1", file, "edited");
+        String original = world.file("w1", file).orElseThrow();
+        world.write("w1", file, "edited");
 
         assertThat(apply()).contains(status);
-        assertThat(fleet.file("w1", file)).contains(original);
+        assertThat(world.file("w1", file)).contains(original);
     }
 
     @Test
     void keeps_the_old_rules_if_no_new_connection_confirms_the_new_ones() {
         apply();
-        String original = fleet.file("m1", RULES).orElseThrow();
+        String original = world.file("m1", RULES).orElseThrow();
         failing = "control confirm";
         skep = skep.with(Map.of("SKEP_VAR_office", "198.51.100.7"));
 
         assertThat(failToApply()).contains("The change was undone", "ssh_from");
-        assertThat(fleet.file("m1", RULES)).contains(original);
+        assertThat(world.file("m1", RULES)).contains(original);
         assertThat(operations).contains("m1 run sh /etc/skep/firewall/control undo 1");
 
         failing = "nothing fails";
         apply();
-        assertThat(fleet.file("m1", RULES).orElseThrow()).contains("198.51.100.7/32");
+        assertThat(world.file("m1", RULES).orElseThrow()).contains("198.51.100.7/32");
     }
 
     @ParameterizedTest
@@ -216,7 +204,7 @@ class FirewallTest {
     void resumes_after_a_failure(String command) {
         failing = command;
         failToApply();
-        assertThat(fleet.swarms()).isEmpty();
+        assertThat(world.swarms()).isEmpty();
 
         failing = "nothing fails";
         apply();
@@ -225,7 +213,7 @@ class FirewallTest {
 
     @Test
     void warns_about_a_published_port_that_no_rule_opens() throws IOException {
-        Files.writeString(directory.resolve("web.hcl"), """
+        write("web.hcl", """
                 service "web" {
                   image = "web:1"
                   port {
@@ -239,7 +227,7 @@ class FirewallTest {
                 }
                 """);
 
-        assertThat(succeed("plan")).contains("publishes \"8050/tcp\", which no firewall opens");
+        assertThat(unwrappedOutput(0, "plan")).contains("publishes \"8050/tcp\", which no firewall opens");
     }
 
     @ParameterizedTest
@@ -253,9 +241,9 @@ class FirewallTest {
             allow { ports = [] }                | ports is empty
             """)
     void rejects_invalid_settings(String body, String message) throws IOException {
-        write("firewall {\n" + body + "\n}");
+        writeFirewall("firewall {\n" + body + "\n}");
 
-        assertThat(run(1, "plan")).contains("main.hcl line", message);
+        assertThat(unwrappedOutput(1, "plan")).contains("main.hcl line", message);
     }
 
     private void assertMembers(String... names) {
@@ -266,22 +254,22 @@ class FirewallTest {
 
     private List<String> members(String host) {
         return Pattern.compile("\\{ (\\S+) }")
-                .matcher(fleet.file(host, MEMBERS).orElseThrow())
+                .matcher(world.file(host, MEMBERS).orElseThrow())
                 .results()
                 .map(match -> nameOf(match.group(1)))
                 .toList();
     }
 
     private String nameOf(String address) {
-        return fleet.names().stream()
-                .filter(name -> fleet.engine(name).address().equals(address))
+        return world.names().stream()
+                .filter(name -> world.engine(name).address().equals(address))
                 .findFirst()
                 .orElse(address);
     }
 
     /** Applies the topology, and checks that the next plan is empty. */
     private String apply(String... variables) {
-        String output = succeed(concat("apply", "-auto-approve", variables));
+        String output = unwrappedOutput(0, concat("apply", "-auto-approve", variables));
         succeed(concat("plan", "-detailed-exitcode", variables));
         return output;
     }
@@ -290,21 +278,11 @@ class FirewallTest {
         return Stream.concat(Stream.of(command, flag), Stream.of(rest)).toArray(String[]::new);
     }
 
-    private String succeed(String... args) {
-        return run(0, args);
-    }
-
     private String failToApply() {
-        return run(6, "apply", "-auto-approve");
+        return unwrappedOutput(6, "apply", "-auto-approve");
     }
 
-    private String run(int exitCode, String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
-    }
-
-    private void write(String firewall) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("FIREWALL", firewall));
+    private void writeFirewall(String firewall) throws IOException {
+        writeTopology(TOPOLOGY.replace("FIREWALL", firewall));
     }
 }

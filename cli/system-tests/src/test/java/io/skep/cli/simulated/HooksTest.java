@@ -3,7 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs real local hooks around the events of a simulated swarm. Each hook appends a line to a file. */
-class HooksTest {
+class HooksTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -60,14 +58,9 @@ class HooksTest {
 
     private static final String TOKEN = "it's $a `canary`";
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep;
-
     @BeforeEach
     void start() throws IOException {
-        skep = new SimulatedSkep(directory, new FakePace()).with(Map.of("SKEP_VAR_token", TOKEN));
+        skep = skep.with(Map.of("SKEP_VAR_token", TOKEN));
         write("main.hcl", TOPOLOGY);
         write("hook.sh", SCRIPT);
     }
@@ -85,14 +78,13 @@ class HooksTest {
     }
 
     private String planOutput() {
-        RunResult plan = skep.run("plan");
-        assertThat(plan.exit()).as(plan.err()).isZero();
+        RunResult plan = expect(0, "plan");
         return plan.out() + plan.err();
     }
 
     @Test
     void runs_once_for_each_new_host_and_not_in_a_plan_or_a_destroy() throws IOException {
-        assertThat(succeed("plan"))
+        assertThat(output(0, "plan"))
                 .contains("hook.record runs on after_create for m1, ", "hook.record runs on after_join for ");
         assertThat(calls()).isEmpty();
 
@@ -102,7 +94,7 @@ class HooksTest {
                 .doesNotHaveDuplicates()
                 .containsSubsequence("after_create w2 create", "after_join w2 create");
 
-        succeed("plan", "-detailed-exitcode");
+        assertNoChanges();
         succeed("destroy", "-auto-approve");
         assertThat(calls()).isEmpty();
     }
@@ -112,7 +104,7 @@ class HooksTest {
         create();
 
         succeed("plan", "-var=log_driver=local", "-out=next.plan");
-        assertThat(succeed("show", "-json", "next.plan"))
+        assertThat(output(0, "show", "-json", "next.plan"))
                 .contains("\"hooks\"", "before_drain")
                 .doesNotContain("canary");
         succeed("apply", "next.plan");
@@ -135,9 +127,7 @@ class HooksTest {
         create();
         write("fail-" + event, "");
 
-        RunResult failed = skep.run("apply", "-auto-approve", "-var=log_driver=local");
-
-        assertThat(failed.exit()).isEqualTo(6);
+        RunResult failed = expect(6, "apply", "-auto-approve", "-var=log_driver=local");
         assertThat(failed.out() + failed.err())
                 .contains("hook.record exited with status 3 for w1", "the balancer refused")
                 .doesNotContain("canary");
@@ -198,7 +188,7 @@ class HooksTest {
                 "main.hcl",
                 TOPOLOGY.replace("hook \"record\" {", "hook \"record\" {\n  hosts = [\"host.worker\", \"host.typo\"]"));
 
-        assertThat(succeed("apply", "-auto-approve")).contains("names host.typo");
+        assertThat(output(0, "apply", "-auto-approve")).contains("names host.typo");
         assertThat(calls()).hasSize(4).allMatch(call -> call.contains(" w"));
 
         succeed("apply", "-auto-approve", "-var=workers=[\"w1\"]");
@@ -209,9 +199,7 @@ class HooksTest {
     void stops_a_command_at_its_time_limit() throws IOException {
         write("main.hcl", TOPOLOGY.replace("[\"sh\", \"hook.sh\"]", "[\"sleep\", \"600\"]\n  timeout = \"50ms\""));
 
-        RunResult result = skep.run("apply", "-auto-approve");
-
-        assertThat(result.exit()).isEqualTo(6);
+        RunResult result = expect(6, "apply", "-auto-approve");
         assertThat(result.out() + result.err()).contains("hook.record did not finish within 50ms");
     }
 
@@ -220,14 +208,14 @@ class HooksTest {
         write("main.hcl", TOPOLOGY.replace("[\"sh\", \"hook.sh\"]", "[\"false\"]"));
         write("main.skeptest.hcl", "run \"create\" {}\n");
 
-        assertThat(succeed("test")).contains("Success!");
+        assertThat(output(0, "test")).contains("Success!");
     }
 
     @Test
     void a_simulated_host_accepts_a_remote_hook() throws IOException {
         write("main.hcl", TOPOLOGY.replace("local  ", "run_on = host.manager[\"m1\"]\n  remote"));
 
-        assertThat(succeed("apply", "-auto-approve")).contains("Run hook.record after w2 joins");
+        assertThat(output(0, "apply", "-auto-approve")).contains("Run hook.record after w2 joins");
     }
 
     @ParameterizedTest
@@ -244,9 +232,7 @@ class HooksTest {
     void rejects_an_invalid_hook(String attributes, String message) throws IOException {
         write("hook.hcl", "hook \"other\" {\non = [\"before_drain\"]\n" + attributes.replace(';', '\n') + "\n}\n");
 
-        RunResult result = skep.run("plan");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "plan");
         assertThat((result.out() + result.err()).replace('\n', ' ')).contains("hook.hcl line", message);
     }
 
@@ -261,15 +247,5 @@ class HooksTest {
         List<String> calls = Files.exists(file) ? Files.readAllLines(file) : List.of();
         Files.deleteIfExists(file);
         return calls;
-    }
-
-    private String succeed(String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
-    }
-
-    private void write(String name, String text) throws IOException {
-        Files.writeString(directory.resolve(name), text);
     }
 }

@@ -2,14 +2,12 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
 import io.skep.cli.connection.HostConnections;
-import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulation.FakeSshd;
 import io.skep.cli.simulation.SimulatedFleet;
-import io.skep.cli.terminal.Terminal;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -30,9 +28,6 @@ import io.skep.plans.simulated.Fate;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -271,20 +266,9 @@ class HostKeyReplacementTest {
 
     private RunResult run(String... args) {
         Components real = Components.real();
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        CommandContext context = new CommandContext(
-                InputStream.nullInputStream(),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                Map.of(),
-                _ -> Terminal.NONE,
-                clock,
-                () -> new Components(
-                        real.resourceTypes(), real.blocks(), real.rules(), (_, _) -> new VerifiedConnections()));
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
-        return new RunResult(exit, out.toString(), err.toString());
+        Components verified =
+                new Components(real.resourceTypes(), real.blocks(), real.rules(), (_, _) -> new VerifiedConnections());
+        return new CommandRunner(directory, Map.of(), clock, () -> verified).run(args);
     }
 
     private final class VerifiedConnections implements HostConnections {

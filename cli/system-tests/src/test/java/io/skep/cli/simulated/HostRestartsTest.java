@@ -9,29 +9,25 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.simulated.SimulatedDriver;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Verifies that when a changed setting reboots hosts, skep drains and reboots them one at a time, as it does for engine
  * restarts.
  */
-class HostRestartsTest {
+class HostRestartsTest extends FleetFixture {
 
     private static final String DAEMON_JSON = "/etc/docker/daemon.json";
     private static final String TOPOLOGY = """
@@ -90,30 +86,25 @@ class HostRestartsTest {
         }
     }
 
-    @TempDir
-    private Path directory;
-
     private final List<String> reboots = new ArrayList<>();
     private boolean rebootsHosts;
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
+
+    @Override
+    Fate fate() {
+        return new RebootRecorder();
+    }
+
+    @BeforeAll
+    static void registerDriver() {
+        Drivers.register(new ResizableDriver(new SimulatedDriver()));
+    }
 
     @BeforeEach
     void createSwarmOfSmallHosts() throws IOException {
-        Drivers.register(new ResizableDriver(new SimulatedDriver()));
-        world.close();
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RebootRecorder());
-        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.run("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
         reboots.clear();
         writeTopology(TOPOLOGY.replace("memory = 1", "memory = 2"));
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
     }
 
     @Test
@@ -143,9 +134,7 @@ class HostRestartsTest {
         rebootsHosts = true;
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            RunResult failed = skep.run("apply", "-auto-approve", "-parallelism=1");
-
-            assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
+            RunResult failed = expect(6, "apply", "-auto-approve", "-parallelism=1");
             assertThat(failed.out() + failed.err()).contains("delta: Docker Engine cannot start containers");
             assertThat(reboots).containsExactly("delta while [delta] are drained");
             assertThat(drainedHosts()).containsExactly("delta");
@@ -178,10 +167,6 @@ class HostRestartsTest {
                         node.path("Spec").path("Availability").asString("").equals("drain"))
                 .map(node -> node.path("Description").path("Hostname").asString(""))
                 .toList();
-    }
-
-    private void writeTopology(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
     }
 
     /** Records which nodes are drained whenever a machine is created or changed. */

@@ -3,8 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
 import java.io.IOException;
@@ -13,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests a legacy swarm from its creation to its migration to swarm mode, and the import of one that docker-machine
  * created.
  */
-class LegacySwarmTest {
+class LegacySwarmTest extends FleetFixture {
 
     private static final String LEGACY = """
             skep { name = "old" }
@@ -78,23 +75,14 @@ class LegacySwarmTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void setUp() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
         writeTopology(LEGACY);
     }
 
     @Test
     void builds_the_discovery_url_from_the_addresses_of_its_hosts() {
-        assertThat(runSuccessfully("apply", "-auto-approve"))
+        assertThat(output(0, "apply", "-auto-approve"))
                 .contains("Run swarm-agent-master on alpha", "Run swarm-agent on");
 
         String nodes = "nodes://" + world.engine("bravo").address() + ":2376,"
@@ -110,35 +98,35 @@ class LegacySwarmTest {
 
     @Test
     void status_shows_each_role_and_what_the_manager_reports() {
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
 
-        assertThat(runSuccessfully("status"))
+        assertThat(output(0, "status"))
                 .containsPattern("Legacy swarm nodes://\\S+\nHOST +ROLE +CONTAINER +STATE +STRATEGY")
                 .containsPattern("alpha +manager +swarm-agent-master +running +binpack +\\S+:3376 +swarm:1.2.9")
                 .contains("The manager on alpha reports: primary, strategy binpack, 2 engines")
                 .containsPattern("\\S+ +\\S+:2376 +Healthy")
                 .contains("Legacy swarm consul://10.9.9.9:8500/swarm")
                 .contains("No drift.");
-        assertThat(runSuccessfully("status", "-json"))
+        assertThat(output(0, "status", "-json"))
                 .contains("\"legacy_swarm\":[", "\"container\":\"swarm-agent-master\",\"role\":\"manager\"")
                 .contains("\"running\":true,\"ours\":true", "\"pool\":{\"answers\":true,\"role\":\"primary\"");
 
         containers("alpha")
                 .updateExternally(
                         "swarm-agent-master", each -> ((ObjectNode) each.path("State")).put("Running", false));
-        assertThat(runSuccessfully("status"))
+        assertThat(output(0, "status"))
                 .contains("legacy_swarm.alpha was changed outside of skep: running")
                 .contains("alpha: legacy swarm container swarm-agent-master is not running.");
-        assertThat(runSuccessfully("status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
+        assertThat(output(0, "status", "-json")).contains("\"pool\":{\"answers\":false,\"why\":");
     }
 
     @Test
     void recreates_a_container_that_was_removed_outside_of_skep() {
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         containers("bravo").removeExternally("swarm-agent");
 
-        assertThat(runSuccessfully("plan", "-concise")).contains("1 to add, 0 to change, 0 to destroy");
-        runSuccessfully("apply", "-auto-approve");
+        assertThat(output(0, "plan", "-concise")).contains("1 to add, 0 to change, 0 to destroy");
+        succeed("apply", "-auto-approve");
 
         assertThat(containers("bravo").findByName("swarm-agent")).isPresent();
         assertNoChanges();
@@ -146,12 +134,12 @@ class LegacySwarmTest {
 
     @Test
     void migration_to_swarm_mode_removes_the_legacy_swarm_first_and_keeps_user_containers() throws IOException {
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
         writeTopology(SWARM_MODE);
 
-        assertThat(runSuccessfully("plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
-        String applyOutput = runSuccessfully("apply", "-auto-approve", "-parallelism=1");
+        assertThat(output(0, "plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
+        String applyOutput = output(0, "apply", "-auto-approve", "-parallelism=1");
 
         assertThat(applyOutput)
                 .containsSubsequence(
@@ -165,7 +153,7 @@ class LegacySwarmTest {
                     .extracting(each -> each.path("Name").asString(""))
                     .containsExactlyElementsOf(host.equals("bravo") ? List.of("/shop") : List.of());
         }
-        assertThat(runSuccessfully("status")).contains("web", "3/3").doesNotContain("Legacy");
+        assertThat(output(0, "status")).contains("web", "3/3").doesNotContain("Legacy");
         assertNoChanges();
     }
 
@@ -178,11 +166,10 @@ class LegacySwarmTest {
         for (; killed; killPoint += 7) {
             directory = Files.createDirectory(root.resolve("at-" + killPoint));
             ProcessKiller killer = new ProcessKiller();
-            FakePace clock = new FakePace();
             world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, killer);
             skep = new SimulatedSkep(directory, world, clock);
             writeTopology(LEGACY);
-            runSuccessfully("apply", "-auto-approve");
+            succeed("apply", "-auto-approve");
             containers("bravo").runExternally("shop", EngineJson.object().put("Image", "shop:1"));
             writeTopology(SWARM_MODE);
 
@@ -198,7 +185,7 @@ class LegacySwarmTest {
                             .isEmpty();
                 }
             }
-            runSuccessfully("apply", "-auto-approve");
+            succeed("apply", "-auto-approve");
             assertNoChanges();
             HOSTS.forEach(
                     host -> assertThat(legacyContainerNames(host)).as(host).isEmpty());
@@ -209,12 +196,11 @@ class LegacySwarmTest {
 
     @Test
     void rejects_an_engine_with_a_cluster_store_before_changing_anything() throws IOException {
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         world.engine("alpha").clusterStore("consul://10.9.9.9:8500");
         writeTopology(SWARM_MODE);
 
-        RunResult plan = skep.run("plan");
-        assertThat(plan.exit()).isEqualTo(8);
+        RunResult plan = expect(8, "plan");
         assertThat(unwrap(plan.err()))
                 .contains("Engine is incompatible with swarm mode")
                 .contains("node.alpha is configured as a swarm node", "--cluster-store=consul://10.9.9.9:8500")
@@ -231,15 +217,14 @@ class LegacySwarmTest {
     void detects_imports_and_migrates_a_docker_machine_swarm() throws IOException {
         createDockerMachineSwarm();
 
-        RunResult doctor = skep.run("doctor", "-no-ports");
-        assertThat(doctor.exit()).as(doctor.out() + doctor.err()).isZero();
+        RunResult doctor = expect(0, "doctor", "-no-ports");
         assertThat(doctor.out())
                 .containsPattern("alpha +manager +swarm-agent-master \\(unmanaged\\) +running")
                 .contains("Warning: alpha: the host is in a legacy swarm that skep did not create: "
                         + "swarm-agent-master, swarm-agent.")
                 .contains("Import it with `skep ", " adopt`");
 
-        assertThat(runSuccessfully("adopt")).contains("legacy_swarm (1): discovery, image, role");
+        assertThat(output(0, "adopt")).contains("legacy_swarm (1): discovery, image, role");
         assertThat(Files.readString(directory.resolve("main.hcl"))).contains("""
                   legacy_swarm {
                     role      = "manager"
@@ -253,7 +238,7 @@ class LegacySwarmTest {
                   id = "swarm-agent-master"
                 }
                 """);
-        assertThat(runSuccessfully("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
+        assertThat(output(0, "apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
         assertNoChanges();
         assertThat(containers("alpha")
                         .findByName("swarm-agent-master")
@@ -263,7 +248,7 @@ class LegacySwarmTest {
 
         Files.delete(directory.resolve("adopted.hcl"));
         writeTopology(ENGINE_ONLY.replace("engine {}\n", "engine {}\n  swarm { role = \"manager\" }\n"));
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         assertThat(containers("alpha").all()).isEmpty();
         assertNoChanges();
     }
@@ -279,9 +264,7 @@ class LegacySwarmTest {
                   }
                 """));
 
-        RunResult plan = skep.run("plan");
-
-        assertThat(plan.exit()).isEqualTo(1);
+        RunResult plan = expect(1, "plan");
         assertThat(unwrap(plan.err())).contains("import { to = legacy_swarm.alpha, id = \"swarm-agent-master\" }");
     }
 
@@ -322,15 +305,15 @@ class LegacySwarmTest {
     @Test
     void warns_of_a_member_without_certificates_and_gives_the_manager_a_peer_certificate() throws IOException {
         writeTopology(LEGACY.replace("    tls       = false\n", ""));
-        assertThat(runSuccessfully("plan"))
+        assertThat(output(0, "plan"))
                 .contains("Engine is not configured for remote access", "legacy_swarm.alpha (main.hcl:14:3)");
 
         writeTopology(LEGACY.replace("    tls       = false\n", "")
                 .replace("engine {}", "engine {\n    tls { listen = \"0.0.0.0:2376\" }\n  }"));
-        assertThat(runSuccessfully("plan"))
+        assertThat(output(0, "plan"))
                 .doesNotContain("Engine is not configured for remote access")
                 .containsOnlyOnce("peer");
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         assertThat(containerCommand("alpha", "swarm-agent-master"))
                 .contains("--tlsverify --tlscacert=/etc/docker/ca.pem");
         assertNoChanges();
@@ -339,7 +322,7 @@ class LegacySwarmTest {
     /** Creates a host with the containers that docker-machine leaves on a legacy swarm manager. */
     private void createDockerMachineSwarm() throws IOException {
         writeTopology(ENGINE_ONLY);
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         String address = world.engine("alpha").address();
         FakeContainers alphaContainers = containers("alpha");
         alphaContainers.runExternally(
@@ -380,25 +363,5 @@ class LegacySwarmTest {
         JsonNode args = containers(host).findByName(name).orElseThrow().at("/Config/Cmd");
         return String.join(
                 " ", args.valueStream().map(each -> each.asString("")).toList());
-    }
-
-    /** Undoes line wrapping by collapsing all whitespace to single spaces. */
-    private static String unwrap(String text) {
-        return text.replaceAll("\\s+", " ");
-    }
-
-    private void assertNoChanges() {
-        RunResult plan = skep.run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
-    }
-
-    private void writeTopology(String text) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), text);
-    }
-
-    private String runSuccessfully(String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
     }
 }

@@ -2,22 +2,14 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that every operation that separates a service from its data in a local volume warns first. */
-class LocalVolumeWarningsTest {
+class LocalVolumeWarningsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             host "m" {
@@ -41,22 +33,6 @@ class LocalVolumeWarningsTest {
     /** Places tasks on both workers, regardless of which joined first. */
     private static final String ON_BOTH_WORKERS = "constraints = [\"node.role==worker\"]\nreplicas = 4";
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld world;
-
-    @BeforeEach
-    void createEmptyFleet() {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             constraints = ["node.role==worker"]          | 27.5      | 28.5      | Local volume data may be left behind
@@ -71,9 +47,9 @@ class LocalVolumeWarningsTest {
     void a_plan_warns_exactly_when_data_is_at_stake(String placement, String before, String after, String warning)
             throws IOException {
         String topology = applyTopology(placement, "");
-        Files.writeString(directory.resolve("main.hcl"), topology.replace(before, after));
+        writeTopology(topology.replace(before, after));
 
-        String plan = runSuccessfully("plan");
+        String plan = output(0, "plan");
 
         if (warning == null) {
             assertThat(plan).doesNotContain("books");
@@ -86,11 +62,11 @@ class LocalVolumeWarningsTest {
     @CsvSource({"engine.labels.disk==ssd, true", "engine.labels.disk==tape, false", "node.platform.os==linux, true"})
     void constraints_on_the_engine_and_the_platform_count_too(String constraint, boolean warns) throws IOException {
         String topology = TOPOLOGY.formatted("constraints = [\"" + constraint + "\"]", "");
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        assertThat(run("apply", "-auto-approve").exit()).isEqualTo(warns ? 0 : 11);
-        Files.writeString(directory.resolve("main.hcl"), topology.replace("27.5", "28.5"));
+        writeTopology(topology);
+        assertThat(skep.run("apply", "-auto-approve").exit()).isEqualTo(warns ? 0 : 11);
+        writeTopology(topology.replace("27.5", "28.5"));
 
-        assertThat(runSuccessfully("plan").contains("Local volume data may be left behind"))
+        assertThat(output(0, "plan").contains("Local volume data may be left behind"))
                 .isEqualTo(warns);
     }
 
@@ -99,47 +75,37 @@ class LocalVolumeWarningsTest {
     void a_command_warns_before_it_drains(String command) throws IOException {
         applyTopology(ON_BOTH_WORKERS, "");
 
-        assertThat(runSuccessfully(command.split(" ", -1))).containsSubsequence("\"books\"", "Drain w-0");
+        assertThat(output(0, command.split(" ", -1))).containsSubsequence("\"books\"", "Drain w-0");
     }
 
     @Test
     void a_node_without_its_tasks_is_drained_without_a_warning() throws IOException {
         applyTopology(ON_BOTH_WORKERS, "");
 
-        assertThat(runSuccessfully("drain", "m")).doesNotContain("books");
+        assertThat(output(0, "drain", "m")).doesNotContain("books");
     }
 
     @Test
     void a_volume_on_a_file_server_follows_its_task() throws IOException {
         String topology = applyTopology(ON_BOTH_WORKERS, "volume { options = { type = \"nfs\" } }");
-        Files.writeString(directory.resolve("main.hcl"), topology.replace("debian-12", "debian-13"));
+        writeTopology(topology.replace("debian-12", "debian-13"));
 
-        assertThat(runSuccessfully("plan") + runSuccessfully("drain", "w-0")).doesNotContain("books");
+        assertThat(output(0, "plan") + output(0, "drain", "w-0")).doesNotContain("books");
     }
 
     @Test
     void rebalancing_names_the_volume_before_it_moves_tasks() throws IOException {
         applyTopology(ON_BOTH_WORKERS, "");
-        runSuccessfully("drain", "w-0");
-        runSuccessfully("activate", "w-0");
+        succeed("drain", "w-0");
+        succeed("activate", "w-0");
 
-        assertThat(run("rebalance", "-input=false").out()).contains("\"books\"");
+        assertThat(skep.run("rebalance", "-input=false").out()).contains("\"books\"");
     }
 
     private String applyTopology(String placement, String mount) throws IOException {
         String topology = TOPOLOGY.formatted(placement, mount);
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        assertThat(runSuccessfully("apply", "-auto-approve")).doesNotContain("local volume");
+        writeTopology(topology);
+        assertThat(output(0, "apply", "-auto-approve")).doesNotContain("local volume");
         return topology;
-    }
-
-    private RunResult run(String... arguments) {
-        return new SimulatedSkep(directory, world, clock).run(arguments);
-    }
-
-    private String runSuccessfully(String... arguments) {
-        RunResult result = run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
     }
 }

@@ -2,23 +2,17 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what skep reports, and how the user can recover, when two of three managers are lost. */
-class LostManagersTest {
+class LostManagersTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -32,20 +26,10 @@ class LostManagersTest {
             service "web" { image = "web:1" }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private FakePace clock = new FakePace();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void createThreeManagers() throws IOException {
-        clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        runExpecting(0, "apply", "-auto-approve");
+        writeTopology(TOPOLOGY);
+        succeed("apply", "-auto-approve");
     }
 
     @Test
@@ -53,27 +37,27 @@ class LostManagersTest {
         world.cut("m-1", Duration.ofHours(1));
         world.cut("m-2", Duration.ofHours(1));
 
-        assertThat(runExpecting(1, "status"))
+        assertThat(output(1, "status"))
                 .contains(
                         "lost quorum: only 1 of its 3 managers responds (m-0)",
                         "skep -chdir=" + directory + " swarm recover");
-        assertThat(runExpecting(1, "plan")).contains("lost quorum", "skep -chdir=" + directory + " swarm recover");
-        assertThat(runExpecting(1, "apply", "-auto-approve")).contains("lost quorum");
+        assertThat(output(1, "plan")).contains("lost quorum", "skep -chdir=" + directory + " swarm recover");
+        assertThat(output(1, "apply", "-auto-approve")).contains("lost quorum");
     }
 
     @Test
     void the_preview_of_a_recovery_names_the_services_that_may_restart_and_their_data() throws IOException {
-        Files.writeString(directory.resolve("db.hcl"), """
+        write("db.hcl", """
                 service "db" {
                   image = "db:1"
                   mount { source = "data"  target = "/data" }
                 }
                 """);
-        runExpecting(0, "apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         world.vanish("m-1");
         world.vanish("m-2");
 
-        assertThat(runExpecting(8, "swarm", "recover"))
+        assertThat(output(8, "swarm", "recover"))
                 .contains("Every task on m-0 stops", "on a manager: db, web.", "Local volume data may be left behind");
     }
 
@@ -82,10 +66,10 @@ class LostManagersTest {
         world.vanish("m-1");
         world.vanish("m-2");
 
-        assertThat(runExpecting(8, "plan"))
+        assertThat(output(8, "plan"))
                 .contains(
                         "The swarm has lost its quorum", "The hosts of 2 of 3 managers are missing", " swarm recover");
-        assertThat(runExpecting(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
+        assertThat(output(8, "apply", "-auto-approve")).contains("The swarm has lost its quorum");
         assertThat(world.names()).containsExactly("m-0");
     }
 
@@ -94,9 +78,9 @@ class LostManagersTest {
         world.vanish("m-1");
         world.vanish("m-2");
 
-        assertThat(runExpecting(8, "swarm", "recover", "-auto-approve"))
+        assertThat(output(8, "swarm", "recover", "-auto-approve"))
                 .contains("its log ends at index 40 of term 2", "will be lost", "swarm recover -disaster");
-        assertThat(runExpecting(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
+        assertThat(output(1, "swarm", "recover", "-disaster")).contains("swarm recover -disaster -auto-approve");
         assertThat(world.swarms()).noneMatch(swarm -> swarm.holds());
     }
 
@@ -105,69 +89,60 @@ class LostManagersTest {
         world.vanish("m-1");
         world.vanish("m-2");
 
-        assertThat(runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve"))
+        assertThat(output(0, "swarm", "recover", "-disaster", "-auto-approve"))
                 .contains("The swarm now runs with one manager", " apply");
-        assertThat(runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve"))
-                .contains("nothing to recover");
-        runExpecting(0, "apply", "-auto-approve");
+        assertThat(output(0, "swarm", "recover", "-disaster", "-auto-approve")).contains("nothing to recover");
+        succeed("apply", "-auto-approve");
 
-        assertThat(runExpecting(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
-        runExpecting(0, "plan", "-detailed-exitcode");
+        assertThat(output(0, "status")).contains("Managers: 3 of 3 reachable", "No drift.");
+        assertNoChanges();
     }
 
     @Test
     void finishing_an_interrupted_recovery_requires_the_disaster_flag() throws Exception {
         world.vanish("m-1");
         world.vanish("m-2");
-        runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve");
-        FakeSwarm swarm = world.swarms().iterator().next();
+        succeed("swarm", "recover", "-disaster", "-auto-approve");
+        FakeSwarm swarm = swarm();
         String ghost = swarm.makeByHand("nodes", EngineJson.object().put("Role", "manager"));
         swarm.byHand("nodes", ghost, entry -> {
             entry.put("Expelled", true).set("Status", EngineJson.object());
             entry.set("Description", EngineJson.object().put("Hostname", "ghost"));
         });
 
-        assertThat(runExpecting(8, "swarm", "recover"))
+        assertThat(output(8, "swarm", "recover"))
                 .contains("A recovery was interrupted", "ghost (", "swarm recover -disaster");
         assertThat(swarm.objects("nodes")).hasSize(2);
-        runExpecting(0, "swarm", "recover", "-disaster", "-auto-approve");
+        succeed("swarm", "recover", "-disaster", "-auto-approve");
         assertThat(swarm.objects("nodes")).hasSize(1);
     }
 
     @Test
     void a_healthy_swarm_has_nothing_to_recover_and_a_backup_requires_a_passphrase() {
-        assertThat(runExpecting(0, "swarm", "recover")).contains("nothing to recover");
-        assertThat(runExpecting(1, "swarm", "backup")).contains("SKEP_STATE_PASSPHRASE");
-        assertThat(runExpecting(0, "swarm", "backups")).contains("No complete backups found.");
+        assertThat(output(0, "swarm", "recover")).contains("nothing to recover");
+        assertThat(output(1, "swarm", "backup")).contains("SKEP_STATE_PASSPHRASE");
+        assertThat(output(0, "swarm", "backups")).contains("No complete backups found.");
     }
 
     @Test
     void unlocks_all_managers_with_the_saved_key() throws Exception {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
-        runExpecting(0, "apply", "-auto-approve");
-        String key = world.swarms().iterator().next().unlockKey();
-        assertThat(runExpecting(0, "swarm", "unlock")).contains("No manager is locked.");
+        writeTopology(TOPOLOGY.replace("data_path_port = 7777", "data_path_port = 7777\n autolock = true"));
+        succeed("apply", "-auto-approve");
+        String key = swarm().unlockKey();
+        assertThat(output(0, "swarm", "unlock")).contains("No manager is locked.");
         for (String host : List.of("m-0", "m-1", "m-2")) {
             world.reboot(host, Duration.ofSeconds(1));
         }
         clock.pause(Duration.ofSeconds(30));
 
-        assertThat(runExpecting(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", " swarm unlock");
-        assertThat(runExpecting(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
+        assertThat(output(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", " swarm unlock");
+        assertThat(output(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-wrong"));
-        assertThat(runExpecting(1, "swarm", "unlock"))
+        assertThat(output(1, "swarm", "unlock"))
                 .contains("rejected the unlock key")
                 .doesNotContain("SWMKEY");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
-        assertThat(runExpecting(0, "swarm", "unlock")).contains("Unlocked m-").doesNotContain("SWMKEY");
-        runExpecting(0, "plan", "-detailed-exitcode");
-    }
-
-    private String runExpecting(int exitCode, String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
-        return result.out() + result.err();
+        assertThat(output(0, "swarm", "unlock")).contains("Unlocked m-").doesNotContain("SWMKEY");
+        assertNoChanges();
     }
 }

@@ -3,8 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +17,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep status -prometheus} and the example alert rules. Tests that need promtool are tagged {@code lab}. */
-class MonitoringTest {
+class MonitoringTest extends FleetFixture {
 
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
     private static final Path RULES = HOME.resolve("examples/monitoring/alerts.yml");
@@ -65,26 +62,18 @@ class MonitoringTest {
             }
             """;
 
-    private SimulatedWorld world;
-    private SimulatedSkep skep;
-
     @BeforeEach
-    void setUp(@TempDir Path directory) throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        Files.writeString(directory.resolve("password"), "correct horse");
+    void setUp() throws IOException {
+        writeTopology(TOPOLOGY);
+        write("password", "correct horse");
     }
 
     private void apply() {
-        RunResult result = skep.run("apply", "-auto-approve");
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        succeed("apply", "-auto-approve");
     }
 
     private String metrics() {
-        RunResult result = skep.run("status", "-prometheus");
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "status", "-prometheus");
         assertThat(result.err()).isEmpty();
         assertThat(result.out().lines()).allMatch(line -> line.matches("# (HELP|TYPE) .*|skep_\\w+\\{.*} -?\\d+"));
         return result.out();
@@ -148,13 +137,12 @@ class MonitoringTest {
     void a_stopped_manager_is_down_until_it_is_started() {
         apply();
 
-        assertThat(skep.run("stop", "c", "-auto-approve").exit()).isZero();
+        succeed("stop", "c", "-auto-approve");
         assertThat(shortMetrics())
                 .contains("skep_swarm_quorum_margin 0\n", "skep_host_up{host=\"c\",address=\"host.m[\\\"c\\\"]\"} 0\n");
         assertThat(skep.run("doctor", "-no-ports").out()).contains(" start c\n");
 
-        RunResult started = skep.run("start", "c", "-auto-approve");
-        assertThat(started.exit()).as(started.out() + started.err()).isZero();
+        succeed("start", "c", "-auto-approve");
         assertThat(shortMetrics()).contains("skep_swarm_quorum_margin 1\n");
     }
 

@@ -3,23 +3,18 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests changes to networks that services are attached to. */
-class NetworksTest {
+class NetworksTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -43,22 +38,12 @@ class NetworksTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
-    @BeforeEach
-    void setUp() {
-        skep = new SimulatedSkep(directory, new FakePace());
-    }
-
-    private void writeTopology(String settings) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
+    private void writeSettings(String settings) throws IOException {
+        writeTopology(TOPOLOGY.replace("SETTINGS", settings));
     }
 
     private RunResult applyWithSettings(String settings) throws IOException {
-        writeTopology(settings);
+        writeSettings(settings);
         RunResult result = skep.run("apply", "-auto-approve");
         assertThat(result.err()).isEmpty();
         assertThat(result.exit()).isZero();
@@ -69,7 +54,7 @@ class NetworksTest {
     @Test
     void replaces_a_network_that_is_missing_from_the_state() throws IOException {
         applyWithSettings("");
-        assertThat(skep.run("state", "rm", "network.front").exit()).isZero();
+        succeed("state", "rm", "network.front");
 
         assertThat(applyWithSettings("mtu = 1400").out()).contains("Remove network front (deposed)");
     }
@@ -91,7 +76,7 @@ class NetworksTest {
     void sets_and_removes_a_setting_without_removing_services(String setting) throws IOException {
         applyWithSettings("");
 
-        writeTopology(setting);
+        writeSettings(setting);
         assertThat(skep.run("plan").out())
                 .contains("network.front must be replaced")
                 .contains("service.db will be updated in place", "service.web will be updated in place")
@@ -105,7 +90,7 @@ class NetworksTest {
     void recreates_services_and_warns_when_both_networks_would_use_the_same_subnet() throws IOException {
         applyWithSettings("subnet = \"10.9.0.0/24\"");
 
-        writeTopology("subnet = \"10.9.0.0/24\"\n  attachable = true");
+        writeSettings("subnet = \"10.9.0.0/24\"\n  attachable = true");
         assertThat(skep.run("plan").out())
                 .contains("service.web must be replaced")
                 .containsIgnoringWhitespaces("both networks would use the")
@@ -117,11 +102,9 @@ class NetworksTest {
 
     @Test
     void refuses_a_subnet_that_is_too_small_and_reports_its_location() throws IOException {
-        writeTopology("subnet = \"10.9.0.0/29\"");
+        writeSettings("subnet = \"10.9.0.0/29\"");
 
-        RunResult result = skep.run("plan");
-
-        assertThat(result.exit()).isEqualTo(8);
+        RunResult result = expect(8, "plan");
         assertThat(result.err())
                 .contains("Subnet too small", "network.front (main.hcl:7:1) needs 8 addresses")
                 .contains("Use a subnet of /28 or larger");
@@ -129,7 +112,6 @@ class NetworksTest {
 
     @Test
     void maintains_a_config_network_on_each_node_for_the_networks_that_use_it() throws Exception {
-        FakePace clock = new FakePace();
         SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
         skep = new SimulatedSkep(directory, simulation, clock);
         String topology = """
@@ -172,15 +154,13 @@ class NetworksTest {
         applyAndVerify(topology.replace("subnet  =", "hosts   = [host.m]\nsubnet  =")
                 .replace("192.168.7.0/24", "192.168.8.0/24"));
         assertThat(findLocalNetwork(simulation, "w")).isEmpty();
-        assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
+        succeed("destroy", "-auto-approve");
     }
 
     private RunResult applyAndVerify(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        RunResult result = skep.run("apply", "-auto-approve");
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        RunResult plan = skep.run("plan", "-detailed-exitcode");
-        assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
+        writeTopology(topology);
+        RunResult result = expect(0, "apply", "-auto-approve");
+        assertNoChanges();
         return result;
     }
 

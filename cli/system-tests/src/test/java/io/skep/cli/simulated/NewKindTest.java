@@ -2,10 +2,8 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Declared;
@@ -24,10 +22,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.resource.OnHostType;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -212,15 +206,6 @@ class NewKindTest {
     }
 
     private String run(int exitCode, String... words) {
-        StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text);
-        CommandContext context = new CommandContext(
-                new ByteArrayInputStream(new byte[0]), out, out, Map.of(), _ -> Terminal.NONE, clock, () -> COMPONENTS);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(words))
-                        .toList(),
-                context);
-        assertThat(exit).as(text::toString).isEqualTo(exitCode);
-        return text.toString();
+        return new CommandRunner(directory, Map.of(), clock, () -> COMPONENTS).output(exitCode, words);
     }
 }

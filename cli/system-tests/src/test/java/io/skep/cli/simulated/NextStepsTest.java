@@ -3,42 +3,19 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How next steps are printed. {@link RandomRunsTest} checks that they work. */
-class NextStepsTest {
+class NextStepsTest extends FleetFixture {
     private final AtomicInteger requestsToLostManager = new AtomicInteger();
-    private final Path directory;
-    private final SimulatedWorld world;
-    private final SimulatedSkep skep;
 
-    NextStepsTest(@TempDir Path directory) {
-        FakePace clock = new FakePace();
-        this.directory = directory;
-        this.world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
-            @Override
-            public void before(String host, String request) {
-                requestsToLostManager.addAndGet(host.equals("m-2") ? 1 : 0);
-            }
-
-            @Override
-            public void after(String host, String request) {}
-        });
-        this.skep = new SimulatedSkep(directory, world, clock);
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
+    @Override
+    Fate fate() {
+        return beforeEachCall((host, _) -> requestsToLostManager.addAndGet(host.equals("m-2") ? 1 : 0));
     }
 
     @Test
@@ -57,7 +34,7 @@ class NextStepsTest {
 
     @Test
     void an_error_without_a_step_of_its_own_gets_a_general_one() throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), "host {");
+        writeTopology("host {");
 
         RunResult plan = skep.run("plan");
 
@@ -79,7 +56,7 @@ class NextStepsTest {
 
     private void loseQuorum(int networks) throws IOException {
         world.repair();
-        Files.writeString(directory.resolve("main.hcl"), """
+        writeTopology("""
                 skep { name = "shop" }
                 host "m" {
                   count = 3
@@ -89,8 +66,7 @@ class NextStepsTest {
                 }
                 network "n" { count = %d }
                 """.formatted(networks));
-        RunResult apply = skep.run("apply", "-auto-approve");
-        assertThat(apply.exit()).as(apply.err()).isZero();
+        succeed("apply", "-auto-approve");
         world.cut("m-1", Duration.ofDays(1));
         world.cut("m-2", Duration.ofDays(1));
     }

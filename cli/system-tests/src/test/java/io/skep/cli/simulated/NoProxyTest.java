@@ -3,18 +3,14 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the warning about addresses that engines should reach without their proxy. The addresses come from the specs of
  * two other modules.
  */
-class NoProxyTest {
+class NoProxyTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             host "manager" {
@@ -36,9 +32,6 @@ class NoProxyTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
     @Test
     void warns_about_public_manager_addresses_and_suggests_a_no_proxy_list() throws IOException {
         assertThat(validate("https = \"http://proxy:3128\""))
@@ -54,9 +47,8 @@ class NoProxyTest {
     }
 
     private String validate(String proxy) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("PROXY", proxy));
-        RunResult result = new SimulatedSkep(directory, new FakePace()).run("validate");
-        assertThat(result.exit()).as(result.err()).isZero();
+        writeTopology(TOPOLOGY.replace("PROXY", proxy));
+        RunResult result = expect(0, "validate");
         return (result.out() + result.err()).replaceAll("[\\s│]+", " ");
     }
 }

@@ -9,9 +9,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.registry.Drivers;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +17,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code skep orphans}, which finds the hosts of a lost state by their tags and destroys them on request. */
-class OrphansTest {
+class OrphansTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -36,25 +32,10 @@ class OrphansTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
-
     @BeforeEach
     void create_two_hosts() throws IOException {
-        simulation.close();
-        FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, simulation, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
-    }
-
-    @AfterEach
-    void close() {
-        simulation.close();
     }
 
     @Test
@@ -68,24 +49,21 @@ class OrphansTest {
     void lists_the_hosts_of_a_lost_state_and_destroys_them_on_request() throws IOException {
         String lineage = loseState();
 
-        RunResult listing = skep.run("orphans");
-        assertThat(listing.exit()).as(listing.err()).isZero();
+        RunResult listing = expect(0, "orphans");
         // The hosts were created concurrently, so either can have the first ID.
         assertThat(listing.out().lines())
                 .anyMatch(line -> line.matches("host.web\\[\"delta\"\\] +delta +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.matches("host.web\\[\"echo\"\\] +echo +simulated +simulated-[12] +" + lineage))
                 .anyMatch(line -> line.endsWith(" orphans -destroy=" + lineage));
 
-        RunResult unapproved = skep.run("orphans", "-destroy=" + lineage);
-        assertThat(unapproved.exit()).isEqualTo(1);
+        RunResult unapproved = expect(1, "orphans", "-destroy=" + lineage);
         assertThat(unapproved.out()).contains("2 to destroy");
         assertThat(unapproved.err()).contains("-destroy=" + lineage + " -auto-approve");
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
 
-        RunResult destroyed = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
-        assertThat(destroyed.exit()).as(destroyed.err()).isZero();
+        RunResult destroyed = expect(0, "orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.out()).contains("Destroyed 2 hosts.");
-        assertThat(simulation.machines().all()).isEmpty();
+        assertThat(world.machines().all()).isEmpty();
         assertThat(skep.run("orphans", "-destroy=" + lineage).out()).contains("Nothing to do.");
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
@@ -93,29 +71,27 @@ class OrphansTest {
     @Test
     void apply_ignores_hosts_of_another_state_with_the_same_topology_name() throws IOException {
         String lineage = loseState();
-        Files.writeString(directory.resolve("main.hcl"), "skep { name = \"shop\" }\n");
+        writeTopology("skep { name = \"shop\" }\n");
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
 
         assertThat(skep.run("orphans", "-json").out()).contains("\"lineage\":\"" + lineage + "\"");
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
     }
 
     @Test
     void refuses_to_destroy_the_lineage_of_the_current_state() throws IOException {
-        RunResult refused = skep.run("orphans", "-destroy=" + lineage(), "-auto-approve");
-
-        assertThat(refused.exit()).isEqualTo(1);
+        RunResult refused = expect(1, "orphans", "-destroy=" + lineage(), "-auto-approve");
         assertThat(refused.err()).contains("That lineage belongs to the current state", " destroy`.\n");
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
     }
 
     @Test
     void does_not_list_destroy_or_recover_hosts_of_another_workspace() throws IOException {
         assertThat(skep.run("destroy", "-auto-approve").err()).isEmpty();
         // This is the name that topology "shop" has in workspace "staging".
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
+        writeTopology(TOPOLOGY.replace("\"shop\"", "\"shop-staging\""));
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         String lineage = lineage();
         assertThat(skep.run("workspace", "new", "staging").err()).isEmpty();
 
@@ -123,8 +99,7 @@ class OrphansTest {
                 .contains("No orphans. Every host found with the topology tag \"shop-staging\" is in the state.")
                 .doesNotContain("-destroy");
         assertThat(skep.run("orphans", "-json").out()).contains("\"orphans\":[]");
-        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
-        assertThat(refused.exit()).isEqualTo(1);
+        RunResult refused = expect(1, "orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.err())
                 .contains(
                         "The state with lineage " + lineage + " is not lost: it belongs to workspace \"default\"",
@@ -132,7 +107,7 @@ class OrphansTest {
         assertThat(skep.run("recover", "-auto-approve").err())
                 .contains("is not lost: it belongs to workspace \"default\"");
         assertThat(skep.run("state", "list").out()).isEmpty();
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
     }
 
     @Test
@@ -145,11 +120,9 @@ class OrphansTest {
             }
         }
 
-        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
-
-        assertThat(refused.exit()).isEqualTo(1);
+        RunResult refused = expect(1, "orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.err()).contains("these hosts may belong to it");
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
     }
 
     @Test
@@ -162,10 +135,9 @@ class OrphansTest {
                 .contains(
                         "Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read",
                         lineage);
-        RunResult refused = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
-        assertThat(refused.exit()).isEqualTo(1);
+        RunResult refused = expect(1, "orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
-        assertThat(simulation.machines().all()).hasSize(2);
+        assertThat(world.machines().all()).hasSize(2);
     }
 
     /** A driver for a cloud that has no hosts. For the topology "half", it reports that one region does not respond. */
@@ -207,14 +179,13 @@ class OrphansTest {
     void reports_an_unreachable_region_and_still_finds_the_other_hosts() throws IOException {
         Drivers.register(new PartlyUnreachableDriver());
         loseState();
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"shop\"", "\"half\""));
+        writeTopology(TOPOLOGY.replace("\"shop\"", "\"half\""));
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         String lineage = loseState();
 
         assertThat(skep.run("recover", "-dry-run").out())
                 .contains("Found and imported: host.web[\"delta\"]", "region north does not respond");
-        RunResult destroyed = skep.run("orphans", "-destroy=" + lineage, "-auto-approve");
-        assertThat(destroyed.exit()).as(destroyed.err()).isZero();
+        RunResult destroyed = expect(0, "orphans", "-destroy=" + lineage, "-auto-approve");
         assertThat(destroyed.out())
                 .contains("Cannot query driver half-silent: region north does not respond.", "Destroyed 2 hosts.");
     }
@@ -232,6 +203,6 @@ class OrphansTest {
     }
 
     private String lineage() {
-        return simulation.machines().all().iterator().next().tag().owner().lineage();
+        return world.machines().all().iterator().next().tag().owner().lineage();
     }
 }

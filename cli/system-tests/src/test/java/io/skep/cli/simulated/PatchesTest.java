@@ -3,16 +3,12 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests rolling upgrades of the system packages on engine hosts, and uninstalling engines on request. */
-class PatchesTest {
+class PatchesTest extends CommandFixture {
     private static final String FLEET = """
             skep { name = "shop" }
             host "node" {
@@ -30,9 +26,6 @@ class PatchesTest {
               SETTINGS
             }
             """;
-
-    @TempDir
-    private Path directory;
 
     @Test
     void applies_a_new_patch_level_once_and_one_host_at_a_time() throws IOException {
@@ -57,10 +50,9 @@ class PatchesTest {
     @Test
     void defers_patching_a_swarm_member_whose_engine_is_not_in_the_state() throws IOException {
         applyAndVerify(FLEET, "");
-        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        assertThat(skep.run("state", "rm", "engine.node[\"alpha\"]").exit()).isZero();
+        succeed("state", "rm", "engine.node[\"alpha\"]");
         String settings = "patch_level = \"1\"  reboot = \"always\"";
-        Files.writeString(directory.resolve("main.hcl"), FLEET.replace("SETTINGS", settings));
+        writeTopology(FLEET.replace("SETTINGS", settings));
 
         assertThat(skep.run("apply", "-auto-approve").out())
                 .contains("alpha is already in a swarm")
@@ -81,10 +73,8 @@ class PatchesTest {
     }
 
     private String applyAndVerify(String topology, String settings) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology.replace("SETTINGS", settings));
-        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        RunResult result = skep.run("apply", "-auto-approve");
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        writeTopology(topology.replace("SETTINGS", settings));
+        RunResult result = expect(0, "apply", "-auto-approve");
         assertThat(skep.run("plan").out()).contains("No changes.");
         return result.out();
     }

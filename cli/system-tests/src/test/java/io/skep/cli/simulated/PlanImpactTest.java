@@ -2,22 +2,16 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.resource.Address;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the impact section and the grouping of identical changes, on three managers and six workers. */
-class PlanImpactTest {
+class PlanImpactTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -58,23 +52,10 @@ class PlanImpactTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet = SimulatedWorld.inMemory(Path.of(""), clock, Fate.NONE);
-
     @BeforeEach
     void create_the_swarm() throws IOException {
-        fleet.close();
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        assertThat(run("apply", "-auto-approve")).doesNotContain("Impact");
-    }
-
-    @AfterEach
-    void close() {
-        fleet.close();
+        writeTopology(TOPOLOGY);
+        assertThat(succeed("apply", "-auto-approve")).doesNotContain("Impact");
     }
 
     @Test
@@ -98,11 +79,12 @@ class PlanImpactTest {
                   Lowest quorum margin is 0 (2 of 3 managers reachable; no other manager may fail):
                 """, "on bravo  (down from 1 at this step)\n\nPlan: 0 to add");
 
-        JsonNode impact =
-                JsonMapper.shared().readTree(run("show", "-json", "next.plan")).path("impact");
+        JsonNode impact = JsonMapper.shared()
+                .readTree(succeed("show", "-json", "next.plan"))
+                .path("impact");
         assertThat(impact.at("/quorum/lowest").toString()).isEqualTo("{\"managers\":3,\"reachable\":2,\"margin\":0}");
-        assertThat(run("plan", "-json")).contains("\"impact\":" + impact);
-        assertThat(run("apply", "-parallelism=1", "next.plan"))
+        assertThat(succeed("plan", "-json")).contains("\"impact\":" + impact);
+        assertThat(succeed("apply", "-parallelism=1", "next.plan"))
                 .containsSubsequence(impact.path("drains").findValuesAsString("address").stream()
                         .map(node -> "Drain " + Address.parse(node).label() + " before")
                         .toList());
@@ -137,8 +119,8 @@ class PlanImpactTest {
     @Test
     void a_long_run_of_drains_is_abbreviated() throws IOException {
         String larger = TOPOLOGY.replace("count = 6", "count = 9").replace("batch  = 2", "batch  = 1");
-        Files.writeString(directory.resolve("main.hcl"), larger);
-        run("apply", "-auto-approve");
+        writeTopology(larger);
+        succeed("apply", "-auto-approve");
 
         assertThat(plan(larger.replace("27.5", "28.5")))
                 .contains("worker-5, 2 more, worker-8  (engine restart; 9 nodes, 1 at a time)\n    10. bravo");
@@ -146,7 +128,7 @@ class PlanImpactTest {
 
     @Test
     void a_stopped_manager_lowers_the_margin() throws IOException {
-        run("stop", "charlie", "-auto-approve");
+        succeed("stop", "charlie", "-auto-approve");
 
         assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
                 .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
@@ -157,7 +139,7 @@ class PlanImpactTest {
 
     @Test
     void a_manager_with_a_stopped_engine_lowers_the_margin() throws IOException {
-        fleet.stopEngine("charlie");
+        world.stopEngine("charlie");
 
         assertThat(plan(TOPOLOGY.replace("count = 6", "count = 5")))
                 .contains("Lowest quorum margin is 0 (2 of 3 managers reachable");
@@ -165,10 +147,7 @@ class PlanImpactTest {
 
     @Test
     void a_missing_plan_file_is_reported_as_missing() {
-        assertThat(new SimulatedSkep(directory, fleet, clock)
-                        .run("show", "-html", "typo.plan")
-                        .err())
-                .contains("typo.plan: the file does not exist");
+        assertThat(skep.run("show", "-html", "typo.plan").err()).contains("typo.plan: the file does not exist");
     }
 
     @Test
@@ -209,7 +188,7 @@ class PlanImpactTest {
 
     @Test
     void a_manager_that_is_down_does_not_count_toward_the_margin() throws IOException {
-        fleet.vanish("charlie");
+        world.vanish("charlie");
 
         assertThat(plan(TOPOLOGY.replace("nginx:1.27", "nginx:1.28"))).contains("Lowest quorum margin is 0 (2 of ");
     }
@@ -224,13 +203,7 @@ class PlanImpactTest {
     }
 
     private String plan(String topology, String... flags) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        return run(Stream.concat(Stream.of("plan"), Stream.of(flags)).toArray(String[]::new));
-    }
-
-    private String run(String... arguments) {
-        SimulatedSkep.RunResult result = new SimulatedSkep(directory, fleet, clock).run(arguments);
-        assertThat(result.exit()).as(result.err()).isZero();
-        return result.out();
+        writeTopology(topology);
+        return succeed(Stream.concat(Stream.of("plan"), Stream.of(flags)).toArray(String[]::new));
     }
 }

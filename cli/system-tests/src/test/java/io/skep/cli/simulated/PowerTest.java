@@ -2,25 +2,18 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@code skep stop}, {@code start} and {@code restart} on a simulated swarm of three managers and two workers,
  * and on a single-host swarm.
  */
-class PowerTest {
+class PowerTest extends FleetFixture {
 
     private static final String SINGLE_HOST = """
             skep { name = "shop" }
@@ -56,90 +49,78 @@ class PowerTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
-
-    @BeforeEach
-    void create_empty_simulation() {
-        simulation.close();
-        FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new PowerCycleFate());
-        skep = new SimulatedSkep(directory, simulation, clock);
-    }
-
-    @AfterEach
-    void close() {
-        simulation.close();
+    @Override
+    Fate fate() {
+        return new PowerCycleFate();
     }
 
     @Test
     void stop_drains_the_host_and_the_next_apply_starts_it() throws IOException {
         apply(FIVE_HOSTS);
 
-        assertThat(run(0, "stop", "delta", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "stop", "delta", "-auto-approve"))
                 .containsSubsequence("Drain delta: done", "Stop host delta (simulated): done", "delta is stopped.")
                 .contains("start delta");
         assertThat(runningTasksOn("delta")).isZero();
-        assertThat(run(0, "plan"))
+        assertThat(unwrappedOutput(0, "plan"))
                 .containsPattern("ready += false -> true")
                 .containsPattern("availability += \"drain\" -> \"active\"");
 
-        run(0, "apply", "-auto-approve");
-        assertThat(run(0, "plan")).contains("No changes.");
+        succeed("apply", "-auto-approve");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     @Test
     void kills_a_host_and_refuses_an_unsupported_mode_before_draining() throws IOException {
         apply(FIVE_HOSTS);
 
-        assertThat(run(1, "stop", "-save", "delta", "-auto-approve")).contains("cannot be saved");
+        assertThat(unwrappedOutput(1, "stop", "-save", "delta", "-auto-approve"))
+                .contains("cannot be saved");
         assertThat(runningTasksOn("delta")).isPositive();
-        assertThat(run(0, "stop", "-kill", "delta", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "stop", "-kill", "delta", "-auto-approve"))
                 .containsSubsequence("Drain delta: done", "Kill host delta (simulated): done");
     }
 
     @Test
     void start_activates_the_node_again() throws IOException {
         apply(FIVE_HOSTS);
-        run(0, "stop", "delta", "alpha", "-auto-approve");
+        succeed("stop", "delta", "alpha", "-auto-approve");
 
-        assertThat(run(0, "start", "delta", "alpha", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "start", "delta", "alpha", "-auto-approve"))
                 .contains("Start host delta (simulated): done", "Activate delta: done")
                 .contains("alpha, delta are started.");
-        assertThat(run(0, "plan")).contains("No changes.");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     @Test
     void refuses_to_stop_or_restart_managers_needed_for_quorum() throws IOException {
         apply(FIVE_HOSTS);
 
-        assertThat(run(8, "stop", "alpha", "bravo", "-auto-approve"))
+        assertThat(unwrappedOutput(8, "stop", "alpha", "bravo", "-auto-approve"))
                 .contains("without alpha, bravo, only 1 of 3 managers would be reachable", "-all");
-        run(0, "stop", "alpha", "-auto-approve");
-        assertThat(run(8, "stop", "bravo", "-auto-approve")).contains("not a quorum");
-        assertThat(run(8, "restart", "bravo", "-auto-approve")).contains("Bring the other managers back online first");
-        assertThat(simulation.swarms()).allMatch(swarm -> swarm.holds());
+        succeed("stop", "alpha", "-auto-approve");
+        assertThat(unwrappedOutput(8, "stop", "bravo", "-auto-approve")).contains("not a quorum");
+        assertThat(unwrappedOutput(8, "restart", "bravo", "-auto-approve"))
+                .contains("Bring the other managers back online first");
+        assertThat(world.swarms()).allMatch(swarm -> swarm.holds());
     }
 
     @Test
     void stops_and_starts_all_hosts() throws IOException {
         apply(FIVE_HOSTS);
 
-        assertThat(run(0, "stop", "-all", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "stop", "-all", "-auto-approve"))
                 .containsSubsequence("Stop host charlie", "Stop host delta")
                 .doesNotContain("Drain");
-        assertThat(run(0, "start", "-all", "-auto-approve")).contains("Wait for host echo: done");
-        assertThat(run(0, "plan")).contains("No changes.");
+        assertThat(unwrappedOutput(0, "start", "-all", "-auto-approve")).contains("Wait for host echo: done");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     @Test
     void restarts_hosts_one_at_a_time() throws IOException {
         apply(FIVE_HOSTS);
 
-        assertThat(run(0, "restart", "-all", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "restart", "-all", "-auto-approve"))
                 .containsSubsequence(
                         "Drain alpha: done",
                         "Stop host alpha (simulated): done",
@@ -148,51 +129,44 @@ class PowerTest {
                         "Wait until alpha is back in the swarm: done",
                         "Activate alpha: done",
                         "Drain bravo: done");
-        assertThat(run(0, "plan")).contains("No changes.");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     @Test
     void the_only_manager_can_be_restarted_but_stops_only_with_the_all_flag() throws IOException {
         apply(SINGLE_HOST);
 
-        assertThat(run(0, "restart", "alpha", "-auto-approve")).doesNotContain("Drain");
-        assertThat(run(8, "stop", "alpha", "-auto-approve"))
+        assertThat(unwrappedOutput(0, "restart", "alpha", "-auto-approve")).doesNotContain("Drain");
+        assertThat(unwrappedOutput(8, "stop", "alpha", "-auto-approve"))
                 .contains("only 0 of 1 managers", "run the command with -all");
-        run(0, "stop", "-all", "-auto-approve");
-        run(0, "start", "-all", "-auto-approve");
-        assertThat(run(0, "plan")).contains("No changes.");
+        succeed("stop", "-all", "-auto-approve");
+        succeed("start", "-all", "-auto-approve");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     @Test
     void requires_approval_and_valid_host_names() throws IOException {
         apply(SINGLE_HOST);
 
-        assertThat(run(1, "restart", "alpha"))
+        assertThat(unwrappedOutput(1, "restart", "alpha"))
                 .contains("alpha will be restarted. Continue?", "restart alpha -auto-approve");
-        assertThat(run(1, "stop")).contains("Specify either host names or -all.");
-        assertThat(run(1, "start", "alpha", "-all")).contains("Specify either host names or -all.");
-        assertThat(run(1, "start", "zulu")).contains("Host zulu is not in the state");
-        assertThat(run(0, "plan")).contains("No changes.");
+        assertThat(unwrappedOutput(1, "stop")).contains("Specify either host names or -all.");
+        assertThat(unwrappedOutput(1, "start", "alpha", "-all")).contains("Specify either host names or -all.");
+        assertThat(unwrappedOutput(1, "start", "zulu")).contains("Host zulu is not in the state");
+        assertThat(unwrappedOutput(0, "plan")).contains("No changes.");
     }
 
     private void apply(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        run(0, "apply", "-auto-approve");
+        writeTopology(topology);
+        succeed("apply", "-auto-approve");
     }
 
     private long runningTasksOn(String host) {
-        String node = simulation.engine(host).member().nodeId();
-        return simulation.swarms().iterator().next().objects("tasks").stream()
+        String node = world.engine(host).member().nodeId();
+        return swarm().objects("tasks").stream()
                 .filter(task -> task.path("NodeID").asString("").equals(node))
                 .filter(task -> task.path("Status").path("State").asString("").equals("running"))
                 .count();
-    }
-
-    /** Runs a command, asserts its exit code, and returns its output with all whitespace collapsed. */
-    private String run(int expectedExitCode, String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
-        return (result.out() + " " + result.err()).replaceAll("\\s+", " ");
     }
 
     /**
@@ -209,9 +183,9 @@ class PowerTest {
         public void after(String host, String operation) {
             if (operation.equals("stop")) {
                 stoppedHosts.add(host);
-                simulation.cut(host, Duration.ofDays(365));
+                world.cut(host, Duration.ofDays(365));
             } else if (Set.of("start", "create").contains(operation) && stoppedHosts.remove(host)) {
-                simulation.reboot(host, Duration.ofSeconds(5));
+                world.reboot(host, Duration.ofSeconds(5));
             }
         }
     }

@@ -3,18 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code -prices=FILE}, which shows the cost of the hosts before and after a plan. */
-class PricesTest {
+class PricesTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -35,47 +30,22 @@ class PricesTest {
                 - { month: 4.005 }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void setUp() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
         write("main.hcl", TOPOLOGY);
         write("prices.yaml", PRICES);
-    }
-
-    @AfterEach
-    void close_the_simulation() {
-        world.close();
-    }
-
-    private void write(String name, String text) throws IOException {
-        Files.writeString(directory.resolve(name), text);
-    }
-
-    private String runSuccessfully(String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out();
     }
 
     @Test
     void a_price_for_a_default_value_matches_a_host_that_omits_the_setting() throws IOException {
         write("prices.yaml", "currency: EUR\nprice: {simulated: [{image: debian-12, month: 7}, {month: 100}]}");
 
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
-                .containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
+        assertThat(succeed("plan", "-prices=prices.yaml")).containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
     }
 
     @Test
     void a_plan_ends_with_the_host_cost_by_kind_and_in_total() {
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml")).contains("""
+        assertThat(succeed("plan", "-prices=prices.yaml")).contains("""
 
                 Monthly host cost in EUR, based on prices.yaml:
 
@@ -84,30 +54,30 @@ class PricesTest {
                   simulated            0       2      0.00         8.01
                   total                0       3      0.00         81.01
                 """);
-        assertThat(runSuccessfully("plan")).doesNotContain("EUR");
+        assertThat(succeed("plan")).doesNotContain("EUR");
     }
 
     @Test
     void counts_unchanged_destroyed_and_untargeted_hosts() throws IOException {
-        runSuccessfully("apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
         write("main.hcl", TOPOLOGY.replace("count = 2", "count = 1"));
 
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
+        assertThat(succeed("plan", "-prices=prices.yaml"))
                 .contains("  simulated debian-13  1       1      73.00        73.00\n")
                 .contains("  simulated            2       1      8.01         4.01\n");
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml", "-target=host.large"))
+        assertThat(succeed("plan", "-prices=prices.yaml", "-target=host.large"))
                 .contains("  total                3       3      81.01        81.01\n");
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml", "-destroy"))
+        assertThat(succeed("plan", "-prices=prices.yaml", "-destroy"))
                 .contains("  total                3       0      81.01        0.00\n");
     }
 
     @Test
     void an_applied_saved_plan_still_counts_untargeted_hosts() {
-        runSuccessfully("apply", "-auto-approve");
-        runSuccessfully("plan", "-out=saved", "-target=host.large", "-replace=host.large");
-        runSuccessfully("apply", "saved");
+        succeed("apply", "-auto-approve");
+        succeed("plan", "-out=saved", "-target=host.large", "-replace=host.large");
+        succeed("apply", "saved");
 
-        assertThat(runSuccessfully("show", "-prices=prices.yaml", "saved"))
+        assertThat(succeed("show", "-prices=prices.yaml", "saved"))
                 .contains("  total                3       3      81.01        81.01\n");
     }
 
@@ -115,7 +85,7 @@ class PricesTest {
     void hosts_without_a_price_are_listed() throws IOException {
         write("prices.yaml", "currency: USD\nprice: { simulated: { image: debian-13, month: 5 } }\n");
 
-        assertThat(runSuccessfully("plan", "-prices=prices.yaml"))
+        assertThat(succeed("plan", "-prices=prices.yaml"))
                 .contains(
                         "Not included because no price is listed: host.small[0] (simulated), host.small[1] (simulated).");
     }
@@ -129,11 +99,10 @@ class PricesTest {
                 {"driver":"simulated","settings":{},"hosts":{"before":0,"after":2},\
                 "month":{"before":0,"after":8.01}}],"unpriced":[]}""";
 
-        assertThat(runSuccessfully("plan", "-json", "-out=saved", "-prices=prices.yaml"))
+        assertThat(succeed("plan", "-json", "-out=saved", "-prices=prices.yaml"))
                 .contains("\"type\":\"costs\",\"costs\":" + costs);
-        assertThat(runSuccessfully("show", "-json", "-prices=prices.yaml", "saved"))
-                .contains("\"costs\":" + costs);
-        assertThat(runSuccessfully("show", "-prices=prices.yaml", "saved"))
+        assertThat(succeed("show", "-json", "-prices=prices.yaml", "saved")).contains("\"costs\":" + costs);
+        assertThat(succeed("show", "-prices=prices.yaml", "saved"))
                 .contains("total                0       3      0.00");
     }
 
@@ -152,9 +121,7 @@ class PricesTest {
                 }
                 """);
 
-        RunResult result = skep.run("apply", "-auto-approve", "-prices=office/prices.hcl");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "apply", "-auto-approve", "-prices=office/prices.hcl");
         assertThat(result.out()).doesNotContain("Create host");
         assertThat(result.err())
                 .contains("office/prices.hcl:1:1: Missing attribute")

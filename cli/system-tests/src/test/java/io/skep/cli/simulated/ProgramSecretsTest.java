@@ -3,7 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,13 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests secrets whose value comes from an external program. skep never writes the value to a file, and runs the program
  * again for every apply.
  */
-class ProgramSecretsTest {
+class ProgramSecretsTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -35,21 +33,15 @@ class ProgramSecretsTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void setUp() throws IOException {
-        skep = new SimulatedSkep(directory, new FakePace());
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         writePassword("hunter-one");
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     private void writePassword(String content) throws IOException {
-        Files.writeString(directory.resolve("password.txt"), content + "\n");
+        write("password.txt", content + "\n");
     }
 
     @Test
@@ -78,9 +70,7 @@ class ProgramSecretsTest {
         assertThat(skep.run("plan", "-out=next.plan").err()).isEmpty();
         writePassword("hunter-three");
 
-        RunResult refused = skep.run("apply", "next.plan");
-
-        assertThat(refused.exit()).isEqualTo(5);
+        RunResult refused = expect(5, "apply", "next.plan");
         assertThat(refused.err()).contains("secret.db").doesNotContain("hunter");
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         assertThat(skep.run("plan").out()).contains("No changes.");
@@ -90,9 +80,7 @@ class ProgramSecretsTest {
     void reports_a_failed_program_with_its_location_and_error_output() throws IOException {
         Files.delete(directory.resolve("password.txt"));
 
-        RunResult plan = skep.run("plan");
-
-        assertThat(plan.exit()).isEqualTo(1);
+        RunResult plan = expect(1, "plan");
         assertThat(plan.err()).contains("Program failed", "main.hcl", "\"cat\" exited with status 1", "password.txt");
     }
 

@@ -2,18 +2,13 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,20 +103,8 @@ abstract class ProviderVmsFixture {
     }
 
     RunResult run(String... args) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
         Components components = Components.withFleet(world).with(new VmProvider(world, this::record));
-        CommandContext context = new CommandContext(
-                new ByteArrayInputStream(new byte[0]),
-                new PrintWriter(out),
-                new PrintWriter(err),
-                Map.of(),
-                _ -> Terminal.NONE,
-                clock,
-                () -> components);
-        int exit = Main.run(
-                Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(), context);
-        return new RunResult(exit, out.toString(), err.toString());
+        return new CommandRunner(directory, Map.of(), clock, () -> components).run(args);
     }
 
     private synchronized void record(String change) {

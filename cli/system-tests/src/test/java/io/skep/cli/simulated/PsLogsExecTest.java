@@ -3,22 +3,17 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@code skep ps}, {@code skep logs} and {@code skep exec}, which query a swarm and run commands on its hosts.
  */
-class PsLogsExecTest {
+class PsLogsExecTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -45,26 +40,15 @@ class PsLogsExecTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void createSwarm() throws IOException {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, world, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
     }
 
     @Test
     void ps_lists_all_tasks_with_their_hosts() {
-        RunResult result = skep.run("ps");
-
-        assertThat(result.exit()).as(result.err()).isZero();
+        RunResult result = expect(0, "ps");
         assertThat(result.out())
                 .containsPattern("TASK +HOST +STATE +SINCE +DESIRED +IMAGE +ERROR\n")
                 .containsPattern("every\\.delta +delta +running +running +every:1\n")
@@ -82,14 +66,13 @@ class PsLogsExecTest {
         assertThat(skep.run("ps", "service.every").out().lines().skip(1))
                 .hasSize(3)
                 .allMatch(line -> line.startsWith("every."));
-        RunResult misspelled = skep.run("ps", "wbe");
-        assertThat(misspelled.exit()).isEqualTo(1);
+        RunResult misspelled = expect(1, "ps", "wbe");
         assertThat(misspelled.err()).contains("No service or host is named wbe", "Services: every, web", "host.m,");
     }
 
     @Test
     void ps_shows_a_failed_task_until_it_is_replaced_and_filters_by_state() {
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = swarm();
         swarm.lacks("web:1");
         String service = findId(swarm, "services", "web");
         swarm.byHand(
@@ -112,9 +95,7 @@ class PsLogsExecTest {
 
     @Test
     void ps_prints_tasks_as_json() {
-        RunResult result = skep.run("ps", "web", "-json");
-
-        assertThat(result.exit()).isZero();
+        RunResult result = expect(0, "ps", "web", "-json");
         assertThat(result.out())
                 .contains("{\"format_version\":\"1.0\",\"tasks\":[{\"id\":")
                 .contains("\"name\":\"web.1\",\"service\":\"web\",\"slot\":1,")
@@ -123,7 +104,7 @@ class PsLogsExecTest {
 
     @Test
     void logs_prefixes_each_line_with_its_task() {
-        FakeSwarm swarm = world.swarms().iterator().next();
+        FakeSwarm swarm = swarm();
         swarm.prints(findTaskId(swarm, "web", "delta"), 1, "hello\n");
         swarm.prints(findTaskId(swarm, "web", "delta"), 2, "trouble\n");
         swarm.prints(findTaskId(swarm, "every", "delta"), 1, "not asked for\n");
@@ -144,7 +125,7 @@ class PsLogsExecTest {
         assertThat(skep.run("logs", "nobody").err()).contains("Service nobody does not exist", "skep ps");
         assertThat(skep.run("logs", "web", "-since=yesterday").err())
                 .contains("Invalid value -since=yesterday", "1h30m", "2026-01-31T12:00:00Z");
-        assertThat(skep.run("logs", "web", "-since=1d2h").exit()).isZero();
+        succeed("logs", "web", "-since=1d2h");
     }
 
     @Test
@@ -164,9 +145,7 @@ class PsLogsExecTest {
 
     @Test
     void exec_reports_the_exit_code_of_each_host() {
-        RunResult result = skep.run("exec", "-host=delta", "-json", "--", "no-such-thing");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "exec", "-host=delta", "-json", "--", "no-such-thing");
         assertThat(result.out())
                 .contains("\"stream\":\"stderr\",\"text\":\"sh: 1: no-such-thing: not found\"")
                 .contains(
@@ -179,9 +158,7 @@ class PsLogsExecTest {
             world.engine(host).containersAnswer(List.of("cat", "/etc/it's"), 3, "one\ntwo\n", "broken\n");
         }
 
-        RunResult result = skep.run("exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "exec", "-service=web", "-host=delta", "--", "cat", "/etc/it's");
         assertThat(result.out()).isEqualTo("one\ntwo\n");
         assertThat(result.err())
                 .containsPattern("^Running in web\\.\\d on delta:\nbroken\nweb\\.\\d on delta: exit code 3\n$");

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.rehearsal.ClusterCopy;
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-class RehearseTest {
+class RehearseTest extends CommandFixture {
     private static final String TOPOLOGY = """
             skep { name = "shop" }
             variable "password" {
@@ -41,10 +39,10 @@ class RehearseTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
+    @BeforeEach
+    void setPassword() {
+        skep = skep.with(Map.of("SKEP_VAR_password", "canary-one"));
+    }
 
     @Test
     void reports_an_engine_upgrade_and_leaves_the_cluster_and_its_state_alone() throws IOException {
@@ -55,7 +53,7 @@ class RehearseTest {
                 }
                 """);
         edit("27.5", "28.5");
-        run(0, "plan"); // a simulated engine learns of the newest managers when it is next read
+        succeed("plan"); // a simulated engine learns of the newest managers when it is next read
         Map<Path, String> files = clusterFiles();
 
         JsonNode report = report(0);
@@ -77,7 +75,7 @@ class RehearseTest {
         edit("replicas = 3", "replicas = 2");
         edit("service \"old\"", "service \"new\"");
 
-        assertThat(run(0, "rehearse"))
+        assertThat(unwrappedOutput(0, "rehearse"))
                 .contains(
                         "SERVICE BEFORE LOWEST AFTER new - - 1 old 1 0 - web 3 2 2",
                         "Lowest quorum margin: 1 (3 of 3 managers up)")
@@ -146,7 +144,7 @@ class RehearseTest {
                 image "other" { context = "./other" }
                 service "other" { image = image.other.name }
                 """);
-        Files.writeString(directory.resolve("app/page"), "new");
+        write("app/page", "new");
 
         JsonNode report = report(0);
 
@@ -158,10 +156,9 @@ class RehearseTest {
 
     @Test
     void rehearses_a_first_apply_without_creating_a_state() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"), TOPOLOGY.replace("driver \"simulated\" {}", "driver \"lab\" {}"));
+        writeTopology(TOPOLOGY.replace("driver \"simulated\" {}", "driver \"lab\" {}"));
 
-        assertThat(run(0, "rehearse", "-simulated")).contains("web - - 3", "Hosts are simulated");
+        assertThat(unwrappedOutput(0, "rehearse", "-simulated")).contains("web - - 3", "Hosts are simulated");
         assertThat(new LocalStateStore(
                                 directory.resolve(".skep"), Components.real().types(), clock)
                         .load())
@@ -174,43 +171,24 @@ class RehearseTest {
         Path leftover = Files.createDirectories(directory.resolve(".skep/rehearsal/copy/.skep"));
 
         try (ClusterCopy _ = ClusterCopy.acquire(directory.resolve(".skep"))) {
-            assertThat(run(4, "rehearse")).contains("Another rehearsal");
+            assertThat(unwrappedOutput(4, "rehearse")).contains("Another rehearsal");
             assertThat(leftover).exists();
         }
 
-        assertThat(run(0, "rehearse")).contains("an earlier rehearsal left behind", "nothing to rehearse");
+        assertThat(unwrappedOutput(0, "rehearse")).contains("an earlier rehearsal left behind", "nothing to rehearse");
         assertThat(leftover).doesNotExist();
     }
 
     private void apply(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-        run(0, "apply", "-auto-approve");
-    }
-
-    private void edit(String from, String to) throws IOException {
-        String text = Files.readString(directory.resolve("main.hcl"));
-        assertThat(text).contains(from);
-        Files.writeString(directory.resolve("main.hcl"), text.replace(from, to));
-    }
-
-    private String run(int exitCode, String... arguments) {
-        RunResult result = type(exitCode, arguments);
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
-    }
-
-    private RunResult type(int exitCode, String... arguments) {
-        RunResult result = new SimulatedSkep(directory, clock)
-                .with(Map.of("SKEP_VAR_password", "canary-one"))
-                .run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
-        return result;
+        writeTopology(topology);
+        succeed("apply", "-auto-approve");
     }
 
     private JsonNode report(int exitCode, String... flags) {
         String[] arguments =
                 Stream.concat(Stream.of("rehearse", "-json"), Stream.of(flags)).toArray(String[]::new);
         return JsonMapper.shared()
-                .readTree(type(exitCode, arguments).out().lines().toList().getLast())
+                .readTree(expect(exitCode, arguments).out().lines().toList().getLast())
                 .required("rehearsal");
     }
 

@@ -2,20 +2,14 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Bounds the remote calls of the commands that users wait for, because each costs a round trip to a distant host. */
-class RemoteCallsTest {
+class RemoteCallsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -39,31 +33,11 @@ class RemoteCallsTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
     private final List<String> calls = new CopyOnWriteArrayList<>();
-    private SimulatedWorld world;
-    private SimulatedSkep skep;
 
-    @BeforeEach
-    void start() {
-        FakePace clock = new FakePace();
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new Fate() {
-            @Override
-            public void before(String host, String operation) {
-                calls.add(host + ": " + operation);
-            }
-
-            @Override
-            public void after(String host, String operation) {}
-        });
-        skep = new SimulatedSkep(directory, world, clock);
-    }
-
-    @AfterEach
-    void stop() {
-        world.close();
+    @Override
+    Fate fate() {
+        return beforeEachCall((host, operation) -> calls.add(host + ": " + operation));
     }
 
     @Test
@@ -81,7 +55,7 @@ class RemoteCallsTest {
     void any_number_of_host_settings_costs_one_command_for_each_host() throws IOException {
         deploy(2);
         int without = callsOf("plan", "-detailed-exitcode", "-parallelism=1").size();
-        Files.writeString(directory.resolve("settings.hcl"), SettingScenarios.EVERY_KIND.replace("%s", "1"));
+        write("settings.hcl", SettingScenarios.EVERY_KIND.replace("%s", "1"));
         callsOf("apply", "-auto-approve");
 
         // A simulated host also counts each use of its connection.
@@ -98,24 +72,23 @@ class RemoteCallsTest {
     @Test
     void an_approved_apply_refreshes_once() throws IOException {
         deploy(2);
-        write(3);
+        writeServices(3);
 
         assertThat(callsOf("apply", "-auto-approve")).containsOnlyOnce("node-0: find", "node-1: find", "node-2: find");
     }
 
     private void deploy(int services) throws IOException {
-        write(services);
+        writeServices(services);
         callsOf("apply", "-auto-approve");
     }
 
-    private void write(int services) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SERVICES", String.valueOf(services)));
+    private void writeServices(int services) throws IOException {
+        writeTopology(TOPOLOGY.replace("SERVICES", String.valueOf(services)));
     }
 
     private List<String> callsOf(String... args) {
         calls.clear();
-        SimulatedSkep.RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        succeed(args);
         return List.copyOf(calls);
     }
 }

@@ -2,9 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.drivers.simulated.SimulatedMachine;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
@@ -20,15 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the swarm survives the replacement of its managers' hosts. */
-class ReplacedManagersTest {
+class ReplacedManagersTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -46,12 +42,6 @@ class ReplacedManagersTest {
               networks = [network.back]
             }
             """;
-
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
 
     private final AtomicInteger minManagerCount = new AtomicInteger();
 
@@ -71,7 +61,7 @@ class ReplacedManagersTest {
 
         @Override
         public void after(String host, String operation) {
-            simulation.swarms().stream()
+            world.swarms().stream()
                     .mapToInt(swarm -> (int) swarm.objects("nodes").stream()
                             .filter(node ->
                                     node.path("Spec").path("Role").asString("").equals("manager"))
@@ -80,76 +70,68 @@ class ReplacedManagersTest {
         }
     }
 
-    @BeforeEach
-    void create_three_managers() throws IOException {
-        simulation.close();
-        FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new ManagerCountingFate());
-        skep = new SimulatedSkep(directory, simulation, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
-        run(0, "apply", "-auto-approve");
+    @Override
+    Fate fate() {
+        return new ManagerCountingFate();
     }
 
-    @AfterEach
-    void close() {
-        simulation.close();
+    @BeforeEach
+    void create_three_managers() throws IOException {
+        writeTopology(TOPOLOGY);
+        succeed("apply", "-auto-approve");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[0]", "[2]", "[0, 1]", "[1, 2]", "[0, 1, 2]"})
     void the_swarm_survives_replacing_manager_hosts(String changed) throws IOException {
         String swarm = swarmId();
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("[]", changed));
+        writeTopology(TOPOLOGY.replace("[]", changed));
 
-        run(0, "apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
 
         assertThat(swarmId()).isEqualTo(swarm);
-        assertThat(simulation.machines().all()).hasSize(3);
+        assertThat(world.machines().all()).hasSize(3);
         assertThat(images()).filteredOn("debian-13"::equals).hasSize(changed.split(",", -1).length);
-        assertThat(run(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
-        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(output(0, "status")).contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure");
+        assertThat(output(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
     void a_replacement_that_failed_before_anything_was_removed_is_planned_again() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replace(
-                        "\"manager\"", "\"manager\"  listen_addr = count.index == 1 ? \"0.0.0.0:4444\" : null"));
+        writeTopology(TOPOLOGY.replace(
+                "\"manager\"", "\"manager\"  listen_addr = count.index == 1 ? \"0.0.0.0:4444\" : null"));
         hostsUnreachable = () -> readJournal().contains("Demote m-1");
-        run(6, "apply", "-auto-approve");
+        expect(6, "apply", "-auto-approve");
         hostsUnreachable = () -> false;
 
-        assertThat(run(0, "plan")).contains("node.m[1] must be replaced");
+        assertThat(output(0, "plan")).contains("node.m[1] must be replaced");
     }
 
     @Test
     void refuses_to_rejoin_the_only_manager() throws IOException {
         String singleManager = TOPOLOGY.replace("count = 3", "count = 1");
-        Files.writeString(directory.resolve("main.hcl"), singleManager);
-        run(0, "apply", "-auto-approve");
+        writeTopology(singleManager);
+        succeed("apply", "-auto-approve");
         String withListenAddress = "\"manager\"  listen_addr = \"0.0.0.0:4444\"";
 
-        Files.writeString(directory.resolve("main.hcl"), singleManager.replace("\"manager\"", withListenAddress));
-        assertThat(run(8, "plan")).contains("The only manager cannot rejoin the swarm");
+        writeTopology(singleManager.replace("\"manager\"", withListenAddress));
+        assertThat(output(8, "plan")).contains("The only manager cannot rejoin the swarm");
 
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("\"manager\"", withListenAddress));
-        run(0, "apply", "-auto-approve");
+        writeTopology(TOPOLOGY.replace("\"manager\"", withListenAddress));
+        succeed("apply", "-auto-approve");
     }
 
     @Test
     void changes_a_swarm_setting_in_the_same_plan() throws IOException {
         String swarm = swarmId();
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replace("[]", "[0, 1, 2]").replace("swarm {}", "swarm { task_history_limit = 7 }"));
+        writeTopology(TOPOLOGY.replace("[]", "[0, 1, 2]").replace("swarm {}", "swarm { task_history_limit = 7 }"));
 
         minManagerCount.set(3);
-        run(0, "apply", "-auto-approve");
+        succeed("apply", "-auto-approve");
 
         assertThat(swarmId()).isEqualTo(swarm);
         assertThat(minManagerCount).as("lowest manager count").hasValue(2);
-        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(output(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
@@ -157,67 +139,65 @@ class ReplacedManagersTest {
         String swarm = swarmId();
         Map<String, Integer> before = machineNumbers();
 
-        run(0, "apply", "-auto-approve", "-replace=host.m[2]");
+        succeed("apply", "-auto-approve", "-replace=host.m[2]");
 
         assertThat(swarmId()).isEqualTo(swarm);
         Map<String, Integer> expected = new HashMap<>(before);
         expected.put("m-2", 4);
         assertThat(machineNumbers()).isEqualTo(expected);
-        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(output(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     @Test
     void refuses_to_replace_managers_while_the_swarm_is_unreachable() {
-        simulation.cut("m-0", Duration.ofHours(1));
-        simulation.cut("m-2", Duration.ofHours(1));
+        world.cut("m-0", Duration.ofHours(1));
+        world.cut("m-2", Duration.ofHours(1));
 
-        assertThat(run(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
+        assertThat(output(1, "plan", "-replace=host.m[0]", "-replace=host.m[2]"))
                 .contains("Resource is unreachable", "swarm.cluster");
     }
 
     @Test
     void replaces_the_only_manager_only_if_another_is_added() throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("count = 3", "count = 1"));
-        run(0, "apply", "-auto-approve");
+        writeTopology(TOPOLOGY.replace("count = 3", "count = 1"));
+        succeed("apply", "-auto-approve");
         String swarm = swarmId();
         String changed = TOPOLOGY.replace("[]", "[0]");
 
-        Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 1"));
-        assertThat(run(8, "plan"))
+        writeTopology(changed.replace("count = 3", "count = 1"));
+        assertThat(output(8, "plan"))
                 .contains("Replacing the only manager would destroy the swarm", "Add another manager");
 
-        Files.writeString(directory.resolve("main.hcl"), changed.replace("count = 3", "count = 2"));
-        run(0, "apply", "-auto-approve");
+        writeTopology(changed.replace("count = 3", "count = 2"));
+        succeed("apply", "-auto-approve");
         assertThat(swarmId()).isEqualTo(swarm);
         assertThat(images()).containsExactlyInAnyOrder("debian-13", "debian-12");
     }
 
     @Test
     void finds_the_only_manager_after_roles_were_swapped_manually() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
-        run(0, "apply", "-auto-approve");
+        writeTopology(TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
+        succeed("apply", "-auto-approve");
         setRoleManually("m-2", "manager");
         setRoleManually("m-1", "worker");
 
-        assertThat(run(0, "apply", "-auto-approve", "-parallelism=1"))
+        assertThat(output(0, "apply", "-auto-approve", "-parallelism=1"))
                 .contains("Promote m-1", "Demote m-2")
                 .doesNotContain("Join");
 
-        assertThat(run(0, "plan", "-detailed-exitcode")).contains("No changes.");
+        assertThat(output(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }
 
     /**
      * Returns the machine number of each host. Hosts are created concurrently, so their numbers are not predictable.
      */
     private Map<String, Integer> machineNumbers() {
-        return simulation.machines().all().stream()
+        return world.machines().all().stream()
                 .collect(Collectors.toMap(machine -> machine.tag().name(), SimulatedMachine::number));
     }
 
     private void setRoleManually(String host, String role) {
-        FakeSwarm swarm = simulation.swarms().iterator().next();
+        FakeSwarm swarm = swarm();
         swarm.objects("nodes").stream()
                 .filter(node -> node.at("/Description/Hostname").asString("").equals(host))
                 .forEach(node -> swarm.byHand(
@@ -240,22 +220,16 @@ class ReplacedManagersTest {
     }
 
     private List<String> images() {
-        return simulation.machines().all().stream().map(SimulatedMachine::image).toList();
+        return world.machines().all().stream().map(SimulatedMachine::image).toList();
     }
 
     /** Returns the ID of the live swarm with quorum, and asserts that there is exactly one. */
     private String swarmId() {
-        List<String> liveSwarmIds = simulation.swarms().stream()
+        List<String> liveSwarmIds = world.swarms().stream()
                 .filter(swarm -> swarm.holds() && !swarm.over())
                 .map(FakeSwarm::id)
                 .toList();
         assertThat(liveSwarmIds).hasSize(1);
         return liveSwarmIds.getFirst();
-    }
-
-    private String run(int expectedExitCode, String... args) {
-        RunResult result = skep.run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
-        return result.out() + result.err();
     }
 }

@@ -4,19 +4,12 @@ import static io.skep.cli.simulated.ResticScenarios.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which hosts get restic from where, and in what order. */
-class ResticSettingsTest {
+class ResticSettingsTest extends FleetFixture {
 
     private static final String BINARY = "/usr/local/bin/restic";
     private static final String TOPOLOGY = """
@@ -35,41 +28,25 @@ class ResticSettingsTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet;
-
-    @BeforeEach
-    void open() {
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-    }
-
-    @AfterEach
-    void close() {
-        fleet.close();
-    }
-
     @Test
     void an_archive_takes_the_place_of_the_package_without_a_gap() throws IOException {
         apply("");
         String all = block("all", "", "1");
         assertThat(apply(all)).containsSubsequence("restic " + BINARY + " on b: done", "Undo package skep_restic on b");
         assertThat(run(0, "state list")).doesNotContain("skep_restic");
-        assertThat(fleet.file("a", BINARY)).contains("1".repeat(64));
-        assertThat(fleet.file("c", BINARY)).isEmpty();
+        assertThat(world.file("a", BINARY)).contains("1".repeat(64));
+        assertThat(world.file("c", BINARY)).isEmpty();
 
         String listed = block("arm", "hosts = [host.n[\"b\"]]", "2");
         apply(all + listed);
-        assertThat(fleet.file("a", BINARY)).contains("1".repeat(64));
-        assertThat(fleet.file("b", BINARY)).contains("2".repeat(64));
+        assertThat(world.file("a", BINARY)).contains("1".repeat(64));
+        assertThat(world.file("b", BINARY)).contains("2".repeat(64));
 
-        fleet.write("b", BINARY, "self-updated");
+        world.write("b", BINARY, "self-updated");
         assertThat(run(0, "status")).contains("restic.arm[\"b\"] was changed outside of skep");
         assertThat(apply(listed)).containsSubsequence("Configure package skep_restic on a: done", "Undo restic");
-        assertThat(fleet.file("a", BINARY)).isEmpty();
-        assertThat(fleet.file("b", BINARY)).contains("2".repeat(64));
+        assertThat(world.file("a", BINARY)).isEmpty();
+        assertThat(world.file("b", BINARY)).contains("2".repeat(64));
         assertThat(run(0, "state list")).contains("skep_restic[\"a\"]").doesNotContain("skep_restic[\"b\"]");
     }
 
@@ -82,7 +59,7 @@ class ResticSettingsTest {
 
     @Test
     void mistakes_are_refused_before_anything_changes() throws IOException {
-        Files.writeString(directory.resolve("restic.bz2"), "<html>");
+        write("restic.bz2", "<html>");
         Map<String, String> mistakes = Map.of(
                 block("one", "", "1") + block("two", "", "2"),
                 "8 Conflicting settings",
@@ -93,23 +70,21 @@ class ResticSettingsTest {
                 block("r", "", "1").replaceAll("url = \\S+", "file = \"restic.bz2\""),
                 "8 cannot install restic.bz2 on a, b: its SHA-256 is");
         for (Map.Entry<String, String> mistake : mistakes.entrySet()) {
-            Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + mistake.getKey());
+            writeTopology(TOPOLOGY + mistake.getKey());
             String[] statusAndText = mistake.getValue().split(" ", 2);
             assertThat(run(Integer.parseInt(statusAndText[0]), "plan")).contains(statusAndText[1]);
         }
     }
 
     private String apply(String blocks) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY + blocks);
+        writeTopology(TOPOLOGY + blocks);
         String output = run(0, "apply -auto-approve");
         run(0, "plan -detailed-exitcode");
         return output;
     }
 
     private String run(int exit, String command) {
-        RunResult result = new SimulatedSkep(directory, fleet, clock)
-                .with(Map.of("SKEP_VAR_password", "hunter"))
-                .run(command.split(" ", -1));
+        RunResult result = skep.with(Map.of("SKEP_VAR_password", "hunter")).run(command.split(" ", -1));
         String output = (result.out() + result.err()).replaceAll("\\s+", " ");
         assertThat(result.exit()).as(output).isEqualTo(exit);
         return output;

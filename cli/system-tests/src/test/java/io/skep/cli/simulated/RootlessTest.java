@@ -3,17 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the user an engine runs as is planned like any other engine setting. */
-class RootlessTest {
+class RootlessTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             host "alpha" {
@@ -21,9 +17,6 @@ class RootlessTest {
               SETTINGS
             }
             """;
-
-    @TempDir
-    private Path directory;
 
     @Test
     void sets_up_the_user_before_installing_and_changes_it_in_place() throws IOException {
@@ -80,7 +73,7 @@ class RootlessTest {
     }
 
     private RunResult run(String settings, String... args) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("SETTINGS", settings));
-        return new SimulatedSkep(directory, new FakePace()).run(args);
+        writeTopology(TOPOLOGY.replace("SETTINGS", settings));
+        return skep.run(args);
     }
 }

@@ -2,13 +2,8 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests service mistakes that a swarm would reject partway through an apply. skep either reports them beforehand or
  * avoids them by ordering its steps.
  */
-class ServiceMistakesTest {
+class ServiceMistakesTest extends CommandFixture {
 
     private static final String FLEET = """
             host "alpha" {
@@ -27,9 +22,6 @@ class ServiceMistakesTest {
             }
             network "front" {}
             """;
-
-    @TempDir
-    private Path directory;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -122,9 +114,7 @@ class ServiceMistakesTest {
     }
 
     private String run(int expectedExitCode, String services, String... args) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), FLEET + services);
-        RunResult result = new SimulatedSkep(directory, new FakePace()).run(args);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
+        writeTopology(FLEET + services);
+        return unwrappedOutput(expectedExitCode, args);
     }
 }

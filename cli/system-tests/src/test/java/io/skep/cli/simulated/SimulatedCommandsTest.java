@@ -13,14 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the command line with the simulated driver. All of skep's modules are real; only the machines are simulated.
  */
-class SimulatedCommandsTest {
+class SimulatedCommandsTest extends CommandFixture {
 
     private static final String FULL_CLUSTER = """
             skep { name = "shop" }
@@ -60,35 +58,21 @@ class SimulatedCommandsTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
-    @BeforeEach
-    void setUp() {
-        skep = new SimulatedSkep(directory, new FakePace());
-    }
-
-    private void writeTopology(String text) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), text);
-    }
-
     @Test
     void creates_bare_hosts_that_another_process_finds() throws IOException {
         writeTopology("host \"h\" {\n  count = 50\n  driver \"simulated\" {}\n}\n");
 
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        succeed("apply", "-auto-approve");
 
         assertThat(skep.run("plan").out()).contains("No changes.");
-        assertThat(skep.run("destroy", "-auto-approve").exit()).isZero();
+        succeed("destroy", "-auto-approve");
         assertThat(skep.run("plan").out()).contains("Plan: 50 to add");
     }
 
     @Test
     void updates_engines_of_an_autolocked_swarm_and_unlocks_the_managers() throws IOException {
         writeTopology(FULL_CLUSTER.replace("task_history_limit = 5", "autolock = true"));
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        succeed("apply", "-auto-approve");
         writeTopology(FULL_CLUSTER
                 .replace("task_history_limit = 5", "autolock = true")
                 .replace("size = \"small\" }", "size = \"tiny\" }"));
@@ -173,9 +157,7 @@ class SimulatedCommandsTest {
     void rejects_a_secret_that_would_appear_in_the_plan_in_plain_text() throws IOException {
         writeTopology("secret \"db\" { value = \"hunter2\" }\n");
 
-        RunResult result = skep.run("validate");
-
-        assertThat(result.exit()).isEqualTo(1);
+        RunResult result = expect(1, "validate");
         assertThat(result.err())
                 .contains("main.hcl line 1", "secret.db would appear in plain text in every plan and state");
     }

@@ -3,7 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,10 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the command line plans, applies, removes and rejects stacks. */
-class StacksTest {
+class StacksTest extends CommandFixture {
 
     private static final String HOSTS = """
             host "m" {
@@ -39,20 +37,10 @@ class StacksTest {
             networks: { front: }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void setUp() throws IOException {
-        skep = new SimulatedSkep(directory, new FakePace());
         write("main.hcl", HOSTS + STACK);
         write("db.txt", "swordfish");
-    }
-
-    private void write(String name, String text) throws IOException {
-        Files.writeString(directory.resolve(name), text);
     }
 
     @Test
@@ -138,7 +126,7 @@ class StacksTest {
         write("main.hcl", HOSTS);
 
         assertThat(skep.run("plan").out()).contains("Plan: 0 to add, 0 to change, 6 to destroy.");
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        succeed("apply", "-auto-approve");
         assertThat(skep.run("plan").out()).contains("No changes.");
     }
 
@@ -163,9 +151,7 @@ class StacksTest {
         write("compose.yaml", TWO_SERVICES);
 
         RunResult plan = skep.run("plan", "-out=saved");
-        RunResult applied = skep.run("apply", "saved");
-
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        RunResult applied = expect(0, "apply", "saved");
         assertThat(plan.out() + applied.out() + applied.err()).doesNotContain("swordfish", "c3dvcmRmaXNo");
         try (Stream<Path> files = Files.walk(directory)) {
             List<Path> written = files.filter(Files::isRegularFile)
@@ -185,13 +171,10 @@ class StacksTest {
     void rereads_a_dotenv_secret_on_apply_and_never_stores_it() throws IOException {
         write("compose.yaml", "services: { web: { image: nginx } }\nsecrets: { own: { environment: OWN } }\n");
         write(".env", "OTHER=1\nOWN='sword $fish'\n");
-        RunResult plan = skep.run("plan", "-out=saved");
-        assertThat(plan.exit()).as(plan.out() + plan.err()).isZero();
+        succeed("plan", "-out=saved");
 
-        RunResult applied = skep.run("apply", "saved");
-
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
+        succeed("apply", "saved");
+        assertNoChanges();
         assertThat(Files.readString(directory.resolve("saved")))
                 .contains("secret.shop_own")
                 .doesNotContain("sword");
@@ -206,9 +189,7 @@ class StacksTest {
         skep.run("plan", "-out=saved");
 
         Files.delete(directory.resolve("compose.yaml"));
-        RunResult applied = skep.run("apply", "saved");
-
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        RunResult applied = expect(0, "apply", "saved");
         assertThat(applied.out()).contains("Create service shop_web: done");
     }
 
@@ -217,9 +198,7 @@ class StacksTest {
         write("compose.yaml", ONE_SERVICE);
         write("main.hcl", HOSTS + STACK + "service \"shop_web\" { image = \"nginx\" }\n");
 
-        RunResult plan = skep.run("plan");
-
-        assertThat(plan.exit()).isEqualTo(1);
+        RunResult plan = expect(1, "plan");
         assertThat(plan.out() + plan.err()).contains("Duplicate resource", "service.shop_web is already declared");
     }
 

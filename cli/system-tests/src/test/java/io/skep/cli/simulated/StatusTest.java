@@ -3,18 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the table and JSON output of {@code skep status}. */
-class StatusTest {
+class StatusTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -33,34 +28,21 @@ class StatusTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
-
     @BeforeEach
     void setUp() throws IOException {
-        FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, simulation, clock);
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
     }
 
     @Test
     void suggests_apply_when_the_state_is_empty() {
-        RunResult result = skep.run("status");
-
-        assertThat(result.exit()).isZero();
+        RunResult result = expect(0, "status");
         assertThat(result.out()).contains("No resources are in the state.", " apply");
     }
 
     @Test
     void shows_a_healthy_swarm_in_tables() {
         skep.run("apply", "-auto-approve");
-        RunResult result = skep.run("status");
-
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        RunResult result = expect(0, "status");
         assertThat(result.out())
                 .contains("Managers: 3 of 3 reachable; can tolerate 1 manager failure")
                 .containsPattern("m-0 +leader +ready +active")
@@ -72,10 +54,8 @@ class StatusTest {
     @Test
     void reports_a_manager_that_is_down() {
         skep.run("apply", "-auto-approve");
-        simulation.cut("m-2", Duration.ofHours(1));
-        RunResult result = skep.run("status");
-
-        assertThat(result.exit()).isZero();
+        world.cut("m-2", Duration.ofHours(1));
+        RunResult result = expect(0, "status");
         assertThat(result.out())
                 .contains(
                         "Managers: 2 of 3 reachable; cannot tolerate a manager failure",
@@ -87,10 +67,7 @@ class StatusTest {
     @Test
     void shows_the_engine_error_of_a_node_with_an_expired_certificate() {
         skep.run("apply", "-auto-approve");
-        simulation
-                .engine("m-2")
-                .member()
-                .setStateAndError("error", "x509: certificate has expired or is not yet valid");
+        world.engine("m-2").member().setStateAndError("error", "x509: certificate has expired or is not yet valid");
 
         assertThat(skep.run("status").out())
                 .contains("Error: m-2: ", "its engine reports: x509: certificate has expired or is not yet valid");
@@ -99,21 +76,19 @@ class StatusTest {
     @Test
     void turning_autolock_on_is_no_drift() throws IOException {
         skep.run("apply", "-auto-approve");
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.replace("swarm {}", "swarm { autolock = true }"));
-        assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
+        writeTopology(TOPOLOGY.replace("swarm {}", "swarm { autolock = true }"));
+        succeed("apply", "-auto-approve");
 
         assertThat(skep.run("status").out()).contains("No drift.");
         assertThat(skep.run("plan", "-refresh-only").out()).doesNotContain("locked");
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
         assertThat(skep.run("plan").out()).doesNotContain("outside");
     }
 
     @Test
     void prints_the_status_as_json() {
         skep.run("apply", "-auto-approve");
-        RunResult result = skep.run("status", "-json");
-
-        assertThat(result.exit()).isZero();
+        RunResult result = expect(0, "status", "-json");
         assertThat(result.out())
                 .contains("\"managers\":3,\"reachable_managers\":3,\"managers_that_may_fail\":1")
                 .contains("\"name\":\"web\",\"ours\":true,\"mode\":\"replicated\",\"running\":2,\"wanted\":2");
@@ -148,7 +123,7 @@ class StatusTest {
 
     @Test
     void shows_the_host_names_that_commands_accept() throws IOException {
-        Files.writeString(directory.resolve("db.hcl"), """
+        write("db.hcl", """
                 host "db" {
                   name = "database"
                   driver "simulated" {}
@@ -162,14 +137,13 @@ class StatusTest {
         assertThat(skep.run("doctor", "-no-ports").out()).contains("\ndb (database) ");
         assertThat(skep.run("doctor", "-no-ports", "-json").out()).contains("\"name\":\"database\"");
         assertThat(skep.run("audit").out()).contains("db (database)");
-        assertThat(skep.run("stop", "database", "-auto-approve").exit()).isZero();
+        succeed("stop", "database", "-auto-approve");
         assertThat(skep.run("status").out()).contains("database: the host is stopped.");
     }
 
     @Test
     void reports_the_unfinished_changes_of_a_failed_apply() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"), TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
+        writeTopology(TOPOLOGY.replace("engine {}", "engine { version = \"28.3\" }"));
         skep.run("apply", "-auto-approve");
 
         assertThat(skep.run("status").out())

@@ -3,19 +3,12 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
-import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compares what plans say about tasks and their data with what the simulated swarm then does. */
-class TaskImpactTest {
+class TaskImpactTest extends FleetFixture {
     private static final String TOPOLOGY = """
             variable "on" { default = "w0" }
             variable "disk_on" { default = "w0" }
@@ -56,20 +49,9 @@ class TaskImpactTest {
     private static final String ON_WORKERS = "constraints = [\"node.role==worker\"]";
     private static final String HOST_PORT = "port { target = 80  published = 80  mode = \"host\" }";
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld world;
-
     @BeforeEach
-    void createEmptyFleet() {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-    }
-
-    @AfterEach
-    void close() {
-        world.close();
+    void setVariables() {
+        skep = skep.with(Map.of("SKEP_VAR_volume", "canary-volume", "SKEP_VAR_where", "node.labels.db==yes"));
     }
 
     @ParameterizedTest
@@ -87,7 +69,7 @@ class TaskImpactTest {
         assertThat(impact.at("/services/0/effect").asString()).isEqualTo("relocate");
         assertThat(impact.path("left_behind").toString())
                 .isEqualTo("[{\"address\":\"service.db\",\"volumes\":[\"data\"]}]");
-        assertThat(succeed("apply", "-auto-approve", "-var", variable))
+        assertThat(output(0, "apply", "-auto-approve", "-var", variable))
                 .contains("Local volume data may be left behind", "service.db: data")
                 .doesNotContain("Nothing is lost");
         assertThat(hostsOf("db")).containsExactly("w1");
@@ -97,7 +79,7 @@ class TaskImpactTest {
     void a_label_that_no_constraint_reads_has_no_impact() throws IOException {
         deploy(BY_LABEL);
 
-        assertThat(succeed("plan", "-var", "disk_on=w1"))
+        assertThat(output(0, "plan", "-var", "disk_on=w1"))
                 .contains("no service restarts")
                 .doesNotContain("Warning");
     }
@@ -107,8 +89,8 @@ class TaskImpactTest {
         deploy(BY_LABEL);
 
         assertThat(impact("-var", "on=none").path("unplaceable").toString()).isEqualTo("[\"service.db\"]");
-        assertThat(succeed("rehearse", "-var", "on=none")).containsPattern("db +1 +0 +0");
-        assertThat(succeed("apply", "-auto-approve", "-var", "on=none")).contains("Tasks will have no node");
+        assertThat(output(0, "rehearse", "-var", "on=none")).containsPattern("db +1 +0 +0");
+        assertThat(output(0, "apply", "-auto-approve", "-var", "on=none")).contains("Tasks will have no node");
         assertThat(hostsOf("db")).isEmpty();
         assertThat(impact("-var", "on=w1").at("/left_behind/0/address").asString())
                 .isEqualTo("service.db");
@@ -120,7 +102,7 @@ class TaskImpactTest {
         succeed("apply", "-auto-approve", "-var", "on=w1", "-var", "availability=pause");
         assertThat(hostsOf("db")).containsExactly("w0");
 
-        assertThat(succeed("apply", "-auto-approve", "-var", "on=w1")).contains("service.db: data");
+        assertThat(output(0, "apply", "-auto-approve", "-var", "on=w1")).contains("service.db: data");
         assertThat(hostsOf("db")).containsExactly("w1");
     }
 
@@ -129,14 +111,15 @@ class TaskImpactTest {
         deploy(ON_WORKERS + "\n" + HOST_PORT);
         List<String> first = hostsOf("db");
 
-        assertThat(succeed("apply", "-auto-approve", "-var", "tag=2")).contains("Local volume data may be left behind");
+        assertThat(output(0, "apply", "-auto-approve", "-var", "tag=2"))
+                .contains("Local volume data may be left behind");
         assertThat(hostsOf("db")).hasSize(1).isNotEqualTo(first);
 
         String holder = hostsOf("db").getFirst();
-        write("constraints = [\"node.hostname==" + first.getFirst() + "\"]\n" + HOST_PORT);
-        assertThat(succeed("plan", "-var", "tag=2")).contains("service.db: data");
-        write("constraints = [\"node.hostname==" + holder + "\"]\n" + HOST_PORT);
-        assertThat(succeed("apply", "-auto-approve", "-var", "tag=3")).doesNotContain("left behind");
+        writeSettings("constraints = [\"node.hostname==" + first.getFirst() + "\"]\n" + HOST_PORT);
+        assertThat(output(0, "plan", "-var", "tag=2")).contains("service.db: data");
+        writeSettings("constraints = [\"node.hostname==" + holder + "\"]\n" + HOST_PORT);
+        assertThat(output(0, "apply", "-auto-approve", "-var", "tag=3")).doesNotContain("left behind");
         assertThat(hostsOf("db")).containsExactly(holder);
     }
 
@@ -144,13 +127,11 @@ class TaskImpactTest {
     void scaling_down_unmounting_and_removing_name_the_data() throws IOException {
         deploy(ON_WORKERS + "\nreplicas = 2");
 
-        write(ON_WORKERS);
-        assertThat(succeed("plan")).contains("service.db  (scaled down)", "service.db: data");
-        assertThat(succeed("plan", "-destroy", "-target=service.db"))
+        writeSettings(ON_WORKERS);
+        assertThat(output(0, "plan")).contains("service.db  (scaled down)", "service.db: data");
+        assertThat(output(0, "plan", "-destroy", "-target=service.db"))
                 .contains("service.db: data  (stays on its node, unused)");
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.formatted("mode = \"global\"").replace("\"data\"", "\"other\""));
+        writeTopology(TOPOLOGY.formatted("mode = \"global\"").replace("\"data\"", "\"other\""));
         assertThat(impact().at("/left_behind/0/volumes").toString()).isEqualTo("[\"data\"]");
     }
 
@@ -162,9 +143,7 @@ class TaskImpactTest {
         assertThat(impact.at("/services/0/address").asString()).isEqualTo("service.db");
         assertThat(impact.path("losses").findValuesAsString("address")).contains("service.db");
 
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.formatted(ON_WORKERS).replace("\"overlay\"", "\"overlay\"  mtu = 1400"));
+        writeTopology(TOPOLOGY.formatted(ON_WORKERS).replace("\"overlay\"", "\"overlay\"  mtu = 1400"));
         assertThat(impact("-target=network.back").at("/services/0/effect").asString())
                 .isEqualTo("restart");
     }
@@ -179,19 +158,17 @@ class TaskImpactTest {
                     {"Type": "bind", "Source": "/srv/books", "Target": "/books"},
                     {"Type": "bind", "Source": "/var/run/docker.sock", "Target": "/docker.sock"}]}}}"""));
 
-        assertThat(succeed("plan", "-var", "on=w1"))
+        assertThat(output(0, "plan", "-var", "on=w1"))
                 .contains("not managed by skep", "service.ledger: /srv/books  (")
                 .doesNotContain("service.db");
         assertThat(impact("-var", "on=w1").path("services_complete").asBoolean())
                 .isTrue();
-        assertThat(succeed("plan", "-refresh=false", "-var", "on=w1")).contains("others may be affected");
+        assertThat(output(0, "plan", "-refresh=false", "-var", "on=w1")).contains("others may be affected");
     }
 
     @Test
     void the_impact_hides_a_sensitive_mount_and_evaluates_a_sensitive_constraint() throws IOException {
-        Files.writeString(
-                directory.resolve("main.hcl"),
-                TOPOLOGY.formatted("constraints = [var.where]").replace("\"data\"", "var.volume") + """
+        writeTopology(TOPOLOGY.formatted("constraints = [var.where]").replace("\"data\"", "var.volume") + """
                 variable "volume" { sensitive = true }
                 variable "where" { sensitive = true }
                 """);
@@ -211,9 +188,9 @@ class TaskImpactTest {
     void the_plan_and_the_simulated_swarm_agree_on_what_cannot_be_placed(String settings, String error)
             throws IOException {
         deploy("");
-        write(settings.replace("  ", "\n") + "\nenv = { A = \"b\" }");
+        writeSettings(settings.replace("  ", "\n") + "\nenv = { A = \"b\" }");
 
-        RunResult apply = run("apply", "-auto-approve");
+        RunResult apply = skep.run("apply", "-auto-approve");
 
         assertThat((apply.out() + apply.err()).replaceAll("\\s+", " ")).contains("Tasks will have no node", error);
         assertThat(apply.exit()).isNotZero();
@@ -224,15 +201,15 @@ class TaskImpactTest {
         deploy("");
         deploy("constraints = [\"node.id==" + world.engine("w1").member().nodeId() + "\"]");
 
-        assertThat(succeed("rehearse", "-var", "tag=2")).contains("The rehearsal passed.");
+        assertThat(output(0, "rehearse", "-var", "tag=2")).contains("The rehearsal passed.");
     }
 
-    private void write(String settings) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY.formatted(settings));
+    private void writeSettings(String settings) throws IOException {
+        writeTopology(TOPOLOGY.formatted(settings));
     }
 
     private void deploy(String settings) throws IOException {
-        write(settings);
+        writeSettings(settings);
         succeed("apply", "-auto-approve");
     }
 
@@ -241,33 +218,18 @@ class TaskImpactTest {
         succeed(Stream.concat(Stream.of("plan", "-out=next.plan"), Stream.of(flags))
                 .toArray(String[]::new));
         return JsonMapper.shared()
-                .readTree(succeed("show", "-json", "next.plan"))
+                .readTree(output(0, "show", "-json", "next.plan"))
                 .path("impact");
-    }
-
-    private FakeSwarm swarm() {
-        return world.swarms().iterator().next();
     }
 
     private List<String> hostsOf(String service) {
         return JsonMapper.shared()
-                .readTree(run("ps", "-json", service).out().lines().toList().getLast())
+                .readTree(
+                        skep.run("ps", "-json", service).out().lines().toList().getLast())
                 .path("tasks")
                 .valueStream()
                 .filter(task -> task.path("state").asString().equals("running"))
                 .map(task -> task.path("node").asString())
                 .toList();
-    }
-
-    private RunResult run(String... arguments) {
-        return new SimulatedSkep(directory, world, clock)
-                .with(Map.of("SKEP_VAR_volume", "canary-volume", "SKEP_VAR_where", "node.labels.db==yes"))
-                .run(arguments);
-    }
-
-    private String succeed(String... arguments) {
-        RunResult result = run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result.out() + result.err();
     }
 }

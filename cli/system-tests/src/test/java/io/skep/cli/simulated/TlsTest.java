@@ -3,8 +3,6 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,10 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests planning, applying, rotating, renewing and removing TLS certificates for engines on simulated hosts. */
-class TlsTest {
+class TlsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -36,62 +33,50 @@ class TlsTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), clock, Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), clock);
-
     @BeforeEach
     void setUp() throws Exception {
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-        skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
-        assertSuccess(skep.run("apply", "-auto-approve"));
+        succeed("apply", "-auto-approve");
     }
 
     @Test
     void issues_engine_and_client_certificates_and_the_next_plan_is_empty() throws Exception {
-        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).isPresent();
-        assertThat(simulation.file("m-0", "/etc/docker/ca.pem"))
-                .isEqualTo(simulation.file("m-2", "/etc/docker/ca.pem"));
-        assertThat(simulation
-                        .file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).isPresent();
+        assertThat(world.file("m-0", "/etc/docker/ca.pem")).isEqualTo(world.file("m-2", "/etc/docker/ca.pem"));
+        assertThat(world.file("m-1", "/etc/systemd/system/docker.socket.d/skep.conf")
                         .orElseThrow())
                 .contains("ListenStream=0.0.0.0:2376");
         assertThat(directory.resolve(".skep/tls/alice/key.pem")).exists();
         assertThat(directory.resolve(".skep/tls/bob/cert.pem")).exists();
         assertNoChanges();
-        String state = assertSuccess(skep.run("state", "pull")).out();
+        String state = expect(0, "state", "pull").out();
         assertThat(state).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
     }
 
     @Test
     void rotates_the_ca_and_drops_the_previous_one_after_the_overlap() throws Exception {
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1"));
-        String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
 
         RunResult planned = skep.run("plan");
         assertThat(planned.out())
                 .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
                 .contains("9 to change")
                 .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
-        RunResult rotated = assertSuccess(skep.run("apply", "-auto-approve"));
+        RunResult rotated = expect(0, "apply", "-auto-approve");
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");
-        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).hasValue(before);
-        assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).hasValue(before);
+        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(3);
         assertNoChanges();
 
         clock.pause(Duration.ofHours(25));
         assertThat(skep.run("plan").out()).contains("the overlap with the previous CA has ended");
-        assertSuccess(skep.run("apply", "-auto-approve"));
-        assertThat(simulation.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
+        succeed("apply", "-auto-approve");
+        assertThat(world.file("m-0", "/etc/docker/ca.pem").orElseThrow().split("BEGIN CERTIFICATE", -1))
                 .hasSize(2);
-        assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
-                .isNotEqualTo(before);
+        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
         assertNoChanges();
     }
 
@@ -108,16 +93,15 @@ class TlsTest {
         assertThat(skep.run("doctor", "-no-ports").out())
                 .contains("The certificate of the engine on m-0 expires on 2027-01-01");
         assertThat(skep.run("plan").out()).contains("certificate = \"expires on 2027-01-01\" -> \"valid\"");
-        assertSuccess(skep.run("apply", "-auto-approve"));
+        succeed("apply", "-auto-approve");
         assertNoChanges();
         assertThat(skep.run("status").out()).doesNotContain("The certificate of the engine");
 
-        String before = simulation.file("m-0", "/etc/docker/server.pem").orElseThrow();
+        String before = world.file("m-0", "/etc/docker/server.pem").orElseThrow();
         String clientKey = Files.readString(directory.resolve(".skep/tls/alice/key.pem"));
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n servers = 1\n clients = 1"));
-        assertSuccess(skep.run("apply", "-auto-approve"));
-        assertThat(simulation.file("m-0", "/etc/docker/server.pem").orElseThrow())
-                .isNotEqualTo(before);
+        succeed("apply", "-auto-approve");
+        assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
         assertThat(directory.resolve(".skep/tls/alice/key.pem")).content().isNotEqualTo(clientKey);
         assertNoChanges();
     }
@@ -136,23 +120,22 @@ class TlsTest {
                 .contains("Missing CA private key", "engine.m[0]", "Copy the .skep/tls directory");
 
         Files.move(directory.resolve("elsewhere"), keys);
-        assertSuccess(skep.run("apply", "-auto-approve"));
+        succeed("apply", "-auto-approve");
         assertNoChanges();
     }
 
     @Test
     void env_and_config_print_the_connection_settings_of_an_engine() {
-        RunResult env = assertSuccess(skep.run("env", "-shell=sh", "m-0"));
+        RunResult env = expect(0, "env", "-shell=sh", "m-0");
         assertThat(env.out())
                 .contains("export DOCKER_TLS_VERIFY=1", "export DOCKER_HOST=tcp://", ":2376", "DOCKER_MACHINE_NAME=m-0")
                 .contains("DOCKER_CERT_PATH=" + directory.resolve(".skep/tls/alice"))
                 .contains("eval \"$(");
-        assertThat(assertSuccess(skep.run("env", "-shell=fish", "-client=bob", "m-0"))
-                        .out())
+        assertThat(expect(0, "env", "-shell=fish", "-client=bob", "m-0").out())
                 .contains("set -gx DOCKER_CERT_PATH '" + directory.resolve(".skep/tls/bob") + "';", "| source");
-        assertThat(assertSuccess(skep.run("env", "-shell=powershell", "-unset")).out())
+        assertThat(expect(0, "env", "-shell=powershell", "-unset").out())
                 .contains("Remove-Item -ErrorAction Ignore Env:\\DOCKER_HOST");
-        assertThat(assertSuccess(skep.run("config", "m-1")).out())
+        assertThat(expect(0, "config", "m-1").out())
                 .contains("--tlsverify --tlscacert=" + directory.resolve(".skep/tls/alice/ca.pem"), "-H=tcp://");
         assertThat(skep.run("env").err()).contains("Specify one of these hosts: m-0, m-1, m-2.");
         assertThat(skep.run("env", "m-4").err()).contains("Did you mean");
@@ -163,11 +146,9 @@ class TlsTest {
     @Test
     void docker_contexts_follow_renewals_and_are_removed_with_their_engine() throws Exception {
         Path dockerConfig = directory.resolve("docker");
-        SimulatedSkep withDockerConfig = skep.with(Map.of("DOCKER_CONFIG", dockerConfig.toString()));
-        assertThat(assertSuccess(withDockerConfig.run("context", "create", "m-0"))
-                        .out())
-                .contains("docker context use shop-m-0");
-        assertSuccess(withDockerConfig.run("context", "create", "-name=other", "-client=bob", "m-1"));
+        skep = skep.with(Map.of("DOCKER_CONFIG", dockerConfig.toString()));
+        assertThat(succeed("context", "create", "m-0")).contains("docker context use shop-m-0");
+        succeed("context", "create", "-name=other", "-client=bob", "m-1");
         Path meta;
         try (Stream<Path> contextDirectories = Files.list(dockerConfig.resolve("contexts/meta"))) {
             meta = contextDirectories
@@ -181,12 +162,12 @@ class TlsTest {
         assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
 
         writeTopology(TOPOLOGY.replace("ca = 0", "ca = 0\n clients = 1"));
-        assertSuccess(withDockerConfig.run("apply", "-auto-approve"));
+        succeed("apply", "-auto-approve");
         assertThat(files.resolve("key.pem")).hasContent(readText(directory.resolve(".skep/tls/alice/key.pem")));
-        assertSuccess(withDockerConfig.run("context", "rm", "other"));
-        assertThat(withDockerConfig.run("context", "rm", "other").err())
+        succeed("context", "rm", "other");
+        assertThat(skep.run("context", "rm", "other").err())
                 .contains("Docker context \"other\" was not created by skep");
-        assertSuccess(withDockerConfig.run("destroy", "-auto-approve"));
+        succeed("destroy", "-auto-approve");
         assertThat(files).doesNotExist();
         assertThat(meta).doesNotExist();
         assertThat(directory.resolve(".skep/contexts")).doesNotExist();
@@ -207,10 +188,10 @@ class TlsTest {
         RunResult plan = skep.run("plan");
         assertThat(plan.out()).contains("client.alice", "tls.authority");
 
-        assertSuccess(skep.run("apply", "-auto-approve"));
+        succeed("apply", "-auto-approve");
 
-        assertThat(simulation.file("m-0", "/etc/docker/server.pem")).isEmpty();
-        assertThat(simulation.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
+        assertThat(world.file("m-0", "/etc/docker/server.pem")).isEmpty();
+        assertThat(world.file("m-0", "/etc/docker/server-key.pem")).isEmpty();
         assertThat(directory.resolve(".skep/tls")).doesNotExist();
         assertNoChanges();
     }
@@ -233,33 +214,18 @@ class TlsTest {
 
     @Test
     void a_docker_context_is_kept_if_only_the_local_certificates_are_missing() throws Exception {
-        SimulatedSkep withDockerConfig =
-                skep.with(Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()));
-        assertSuccess(withDockerConfig.run("context", "create", "m-0"));
+        skep = skep.with(Map.of("DOCKER_CONFIG", directory.resolve("docker").toString()));
+        succeed("context", "create", "m-0");
         Files.move(directory.resolve(".skep/tls/alice"), directory.resolve("moved"));
         writeTopology(TOPOLOGY + "host \"extra\" {\n driver \"simulated\" {}\n}\n");
 
-        RunResult applied = assertSuccess(withDockerConfig.run("apply", "-auto-approve", "-target=host.extra"));
+        RunResult applied = expect(0, "apply", "-auto-approve", "-target=host.extra");
 
         assertThat(applied.err()).contains("Docker context \"shop-m-0\" was not updated", "not on this machine");
         try (Stream<Path> files = Files.walk(directory.resolve("docker"))) {
             assertThat(files.filter(file -> file.endsWith("key.pem")).map(TlsTest::readText))
                     .containsExactly(readText(directory.resolve("moved/key.pem")));
         }
-        assertSuccess(withDockerConfig.run("context", "rm", "shop-m-0"));
-    }
-
-    private void writeTopology(String topology) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), topology);
-    }
-
-    private void assertNoChanges() {
-        RunResult result = skep.run("plan", "-detailed-exitcode");
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-    }
-
-    private static RunResult assertSuccess(RunResult result) {
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return result;
+        succeed("context", "rm", "shop-m-0");
     }
 }

@@ -3,27 +3,22 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests rolling changes of engine versions and settings on a simulated swarm of three managers and four workers. The
  * service has one task per node. With fewer tasks, the join order would decide which nodes have none.
  */
-class UpgradesTest {
+class UpgradesTest extends FleetFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -56,32 +51,23 @@ class UpgradesTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
     private final List<String> restartedHosts = new ArrayList<>();
     private final List<String> operations = new ArrayList<>();
     private final List<String> replicaShortfalls = new ArrayList<>();
     private final TreeSet<String> brokenHosts = new TreeSet<>();
     private boolean watching;
-    private SimulatedWorld simulation = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.NONE);
-    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), simulation, new FakePace());
+
+    @Override
+    Fate fate() {
+        return new RestartRecordingFate();
+    }
 
     @BeforeEach
     void create_a_swarm_with_older_engines() throws IOException {
-        simulation.close();
-        FakePace clock = new FakePace();
-        simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, new RestartRecordingFate());
-        skep = new SimulatedSkep(directory, simulation, clock);
         writeTopology(TOPOLOGY);
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         watching = true;
         restartedHosts.clear();
-    }
-
-    @AfterEach
-    void close() {
-        simulation.close();
     }
 
     @Test
@@ -177,7 +163,7 @@ class UpgradesTest {
     @Test
     void a_service_that_no_other_node_can_run_stops_every_upgrade_attempt() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.5").replace("observe = ", "surge = \"none\"\n    observe = "));
-        simulation.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
+        world.swarms().forEach(swarm -> swarm.lacks(image(swarm)));
 
         RunResult stopped = skep.run("apply", "-auto-approve");
         RunResult retry = skep.run("apply", "-auto-approve");
@@ -188,7 +174,7 @@ class UpgradesTest {
         assertThat(restartedHosts).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
 
-        simulation.swarms().forEach(swarm -> swarm.has(image(swarm)));
+        world.swarms().forEach(swarm -> swarm.has(image(swarm)));
         assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
         assertThat(restartedHosts).hasSize(7);
         assertThat(availabilities()).containsOnly("active");
@@ -198,9 +184,7 @@ class UpgradesTest {
     void refuses_an_unknown_canary_with_its_location() throws IOException {
         writeTopology(TOPOLOGY.replace("[\"foxtrot\"]", "[\"zulu\"]"));
 
-        RunResult plan = skep.run("plan");
-
-        assertThat(plan.exit()).isEqualTo(8);
+        RunResult plan = expect(8, "plan");
         assertThat(plan.err()).contains("Unknown canary host", "\"zulu\"", "main.hcl:");
     }
 
@@ -208,9 +192,7 @@ class UpgradesTest {
     void rejects_a_batch_size_of_zero_with_its_location() throws IOException {
         writeTopology(TOPOLOGY.replace("batch   = 2", "batch   = 0"));
 
-        RunResult validated = skep.run("validate");
-
-        assertThat(validated.exit()).isEqualTo(1);
+        RunResult validated = expect(1, "validate");
         assertThat(validated.err() + validated.out())
                 .contains("upgrade.batch must be between 1 and 10000, but it is 0", "main.hcl line 19");
     }
@@ -219,9 +201,7 @@ class UpgradesTest {
     void warns_about_a_version_with_a_known_issue() throws IOException {
         writeTopology(TOPOLOGY.replace("27.5", "28.2"));
 
-        RunResult validated = skep.run("validate");
-
-        assertThat(validated.exit()).isZero();
+        RunResult validated = expect(0, "validate");
         assertThat(validated.out() + validated.err())
                 .contains("Engine version has a known issue", "main.hcl line 2", "28.3.0", "github.com/moby/moby");
     }
@@ -244,14 +224,10 @@ class UpgradesTest {
     }
 
     private List<String> availabilities() {
-        return simulation.swarms().stream()
+        return world.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .map(node -> node.path("Spec").path("Availability").asString(""))
                 .toList();
-    }
-
-    private void writeTopology(String text) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), text);
     }
 
     /**
@@ -276,7 +252,7 @@ class UpgradesTest {
         @Override
         public void after(String host, String operation) {
             if (watching) {
-                for (FakeSwarm swarm : simulation.swarms()) {
+                for (FakeSwarm swarm : world.swarms()) {
                     long running = swarm.objects("tasks").stream()
                             .filter(task -> task.path("Status")
                                     .path("State")

@@ -2,24 +2,18 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.fake.FakePace;
-import io.skep.plans.simulated.Fate;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ways in which services mount declared volumes, on three simulated hosts. */
-class VolumeMountsTest {
+class VolumeMountsTest extends FleetFixture {
 
     private static final String HOSTS = """
             skep { name = "shop" }
@@ -35,22 +29,6 @@ class VolumeMountsTest {
     private static final String MOUNT = "mount { source = volume.db.name  target = \"/data\" }";
     private static final String HIDDEN = "-var=hidden=db";
     private static final String DATA = SimulatedVolumes.dataFile("db");
-
-    @TempDir
-    private Path directory;
-
-    private final FakePace clock = new FakePace();
-    private SimulatedWorld fleet;
-
-    @BeforeEach
-    void createFleet() {
-        fleet = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
-    }
-
-    @AfterEach
-    void close() {
-        fleet.close();
-    }
 
     @ParameterizedTest
     @ValueSource(
@@ -90,11 +68,11 @@ class VolumeMountsTest {
     @Test
     void a_name_passes_through_instances_modules_dynamic_blocks_and_stacks() throws IOException {
         Files.createDirectory(directory.resolve("relay"));
-        Files.writeString(directory.resolve("relay/main.hcl"), """
+        write("relay/main.hcl", """
                 variable "names" { type = list(string) }
                 output "names" { value = [for name in var.names : trimspace(" ${name}")] }
                 """);
-        Files.writeString(directory.resolve("compose.yaml"), """
+        write("compose.yaml", """
                 services:
                   db: { image: "postgres:17", volumes: ["data:/data"] }
                 volumes:
@@ -121,7 +99,7 @@ class VolumeMountsTest {
     void a_service_that_ran_without_its_constraint_is_told_how_to_keep_its_data() throws IOException {
         String topology = VOLUME + service("db", MOUNT);
         run(0, topology, "apply", "-auto-approve");
-        FakeSwarm swarm = fleet.swarms().iterator().next();
+        FakeSwarm swarm = swarm();
         String id = swarm.objects("services").getFirst().path("ID").asString();
         String constraints = "/Spec/TaskTemplate/Placement/Constraints";
         swarm.byHand(
@@ -131,7 +109,7 @@ class VolumeMountsTest {
         swarm.reconcile();
         swarm.byHand("services", id, service -> service.withArray(constraints).removeAll());
         assertThat(hostsOfMounts()).containsExactly("alpha");
-        fleet.write("alpha", DATA, "rows");
+        world.write("alpha", DATA, "rows");
 
         assertThat(run(0, topology, "plan"))
                 .contains(
@@ -143,7 +121,7 @@ class VolumeMountsTest {
         String advised = topology.replace("charlie", "alpha");
         run(0, advised, "apply", "-auto-approve", "-replace=volume.db");
         assertRunsOn(advised, "alpha");
-        assertThat(fleet.file("alpha", DATA)).contains("rows");
+        assertThat(world.file("alpha", DATA)).contains("rows");
     }
 
     @ParameterizedTest
@@ -173,7 +151,7 @@ class VolumeMountsTest {
 
     @Test
     void a_backup_needs_a_service_that_mounts_its_volume_and_one_to_run_its_command() throws IOException {
-        Files.writeString(directory.resolve("compose.yaml"), """
+        write("compose.yaml", """
                 services:
                   db:
                     image: "postgres:17"
@@ -209,14 +187,14 @@ class VolumeMountsTest {
     void a_missing_keeper_is_started_without_a_restart_and_goes_when_the_volume_is_forgotten() throws IOException {
         String service = service("db", MOUNT.replace("volume.db.name", "\"db\""));
         run(0, VOLUME + service, "apply", "-auto-approve");
-        fleet.write("charlie", SimulatedVolumes.unkeptFile("db"), "");
+        world.write("charlie", SimulatedVolumes.unkeptFile("db"), "");
 
         assertThat(run(0, VOLUME + service, "apply", "-auto-approve"))
                 .contains("keeper", "\"missing\" -> \"running\"", "no service restarts");
         assertRunsOn(VOLUME + service, "charlie");
 
         run(0, service + "removed { from = volume.db  lifecycle { destroy = false } }", "apply", "-auto-approve");
-        assertThat(fleet.file("charlie", SimulatedVolumes.unkeptFile("db"))).isPresent();
+        assertThat(world.file("charlie", SimulatedVolumes.unkeptFile("db"))).isPresent();
     }
 
     private static String service(String name, String body) {
@@ -229,14 +207,12 @@ class VolumeMountsTest {
     }
 
     private List<String> hostsOfMounts() {
-        return new VolumeMonitor(fleet)
+        return new VolumeMonitor(world)
                 .runningMounts().stream().map(Map.Entry::getValue).toList();
     }
 
     private String run(int exit, String topology, String... arguments) throws IOException {
-        Files.writeString(directory.resolve("main.hcl"), HOSTS + topology);
-        SimulatedSkep.RunResult result = new SimulatedSkep(directory, fleet, clock).run(arguments);
-        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
-        return (result.out() + result.err()).replaceAll("\\s+", " ");
+        writeTopology(HOSTS + topology);
+        return unwrappedOutput(exit, arguments);
     }
 }

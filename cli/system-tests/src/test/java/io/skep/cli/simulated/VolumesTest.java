@@ -3,15 +3,11 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.fake.FakePace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster volume together with the service that mounts it. */
-class VolumesTest {
+class VolumesTest extends CommandFixture {
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -36,24 +32,17 @@ class VolumesTest {
             }
             """;
 
-    @TempDir
-    private Path directory;
-
     @Test
     void creates_a_volume_before_its_service_and_destroys_it_afterward() throws IOException {
-        SimulatedSkep skep = new SimulatedSkep(directory, new FakePace());
-        Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        writeTopology(TOPOLOGY);
 
         assertThat(skep.run("plan").out())
                 .containsSubsequence("\nVolumes\n", "volume.data will be created", "service.db will be created")
                 .doesNotContain("Secrets and configs");
-        RunResult applied = skep.run("apply", "-auto-approve");
-
-        assertThat(applied.exit()).as(applied.out() + applied.err()).isZero();
+        RunResult applied = expect(0, "apply", "-auto-approve");
         assertThat(applied.out()).containsSubsequence("volume.data:", "Create service db: done");
-        assertThat(skep.run("plan", "-detailed-exitcode").exit()).isZero();
-        Files.writeString(
-                directory.resolve("main.hcl"), TOPOLOGY.replace("\"csi\"", "\"csi\"\navailability = \"drain\""));
+        assertNoChanges();
+        writeTopology(TOPOLOGY.replace("\"csi\"", "\"csi\"\navailability = \"drain\""));
         assertThat(skep.run("plan").out()).contains("service.db  (tasks that use a drained cluster volume)");
         assertThat(skep.run("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
     }

@@ -2,18 +2,15 @@ package io.skep.cli.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Main;
+import io.skep.cli.CommandRunner;
 import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedWorld;
-import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
@@ -26,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -122,19 +118,11 @@ final class ServedFleet implements AutoCloseable {
         PipedReader printed = new PipedReader();
         PrintWriter out = new PrintWriter(new PipedWriter(printed));
         StringWriter err = new StringWriter();
-        CommandContext context = new CommandContext(
-                InputStream.nullInputStream(),
-                out,
-                new PrintWriter(err),
-                ENVIRONMENT,
-                _ -> Terminal.NONE,
-                clock,
-                () -> components);
-        List<String> arguments = Stream.concat(Stream.of("-chdir=" + directory, "ui"), Stream.of(flags))
-                .toList();
+        CommandRunner runner = new CommandRunner(directory, ENVIRONMENT, clock, () -> components);
+        String[] arguments = Stream.concat(Stream.of("ui"), Stream.of(flags)).toArray(String[]::new);
         server = Thread.ofPlatform().start(() -> {
             try (out) {
-                Main.run(arguments, context);
+                runner.run(out, err, arguments);
             }
         });
         url = URI.create(new BufferedReader(printed)
