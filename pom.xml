@@ -515,6 +515,8 @@
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
             <skep.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</skep.installation>
+            <!-- Otherwise Nagle's algorithm delays each response of a mock server by 40 ms. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
           </systemPropertyVariables>
           <!-- Tests and their children get no cloud identity. ./dev also removes every other variable of these clouds. -->
           <excludedEnvironmentVariables>

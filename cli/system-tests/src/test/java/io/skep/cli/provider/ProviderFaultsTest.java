@@ -122,10 +122,24 @@ class ProviderFaultsTest {
     @Test
     void a_provider_that_hangs_is_given_up() {
         project.apply();
-        beforeAnswer = _ -> hang();
-        project.environment.put(InstalledProviders.TIMEOUT_VARIABLE, "8s");
-        assertThat(project.run(1, "plan"))
-                .contains("did not answer ReadResource within 8 s", InstalledProviders.TIMEOUT_VARIABLE);
+        CountDownLatch reading = new CountDownLatch(1);
+        beforeAnswer = _ -> {
+            reading.countDown();
+            hang();
+        };
+
+        // The limit also applies to the provider's start, for which a busy machine needs a longer one.
+        int seconds = 0;
+        String printed = "";
+        while (reading.getCount() > 0 && seconds < 60) {
+            seconds = Math.max(1, seconds * 2);
+            project.environment.put(InstalledProviders.TIMEOUT_VARIABLE, seconds + "s");
+            printed = project.run(1, "plan");
+        }
+
+        assertThat(printed)
+                .contains("did not answer ReadResource within " + seconds + " s", InstalledProviders.TIMEOUT_VARIABLE);
+
         beforeAnswer = _ -> {};
         project.environment.remove(InstalledProviders.TIMEOUT_VARIABLE);
         project.assertNoChanges();
