@@ -12,36 +12,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests SFTP file access against an in-process server. */
 @Timeout(60)
-class HostFilesTest {
+class HostFilesTest extends SshServerFixture {
 
-    @TempDir
-    private Path directory;
-
-    private final SshConnections connections = new SshConnections(Optional.empty());
-    private EmbeddedSshServer server;
     private HostFiles files;
 
     @BeforeEach
     void start() throws Exception {
-        server = EmbeddedSshServer.start(directory, "alpha");
         files = connections.files("alpha", server.endpoint(), Duration.ZERO);
     }
 
     @AfterEach
     void stop() throws IOException {
         files.close();
-        connections.close();
-        server.close();
     }
 
     @Test

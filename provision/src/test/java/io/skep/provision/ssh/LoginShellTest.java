@@ -10,40 +10,18 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The login shell, and whatever it prints, must not affect commands. */
 @Timeout(60)
-class LoginShellTest {
+class LoginShellTest extends SshServerFixture {
 
     private static final String SPECIAL_CHARACTERS =
             "it's \"quoted\" \\\\ \\c \\0041 !! %s $HOME `id`\n\tgr\u00fc\u00df ".repeat(80);
-
-    @TempDir
-    private Path directory;
-
-    private final SshConnections connections = new SshConnections(Optional.empty());
-    private EmbeddedSshServer server;
-
-    @BeforeEach
-    void start() throws IOException {
-        server = EmbeddedSshServer.start(directory, "alpha");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        connections.close();
-        server.close();
-    }
 
     @Test
     void command_line_avoids_syntax_that_differs_between_shells() throws Exception {

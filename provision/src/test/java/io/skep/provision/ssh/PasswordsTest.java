@@ -13,34 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests login and sudo passwords against an in-process server. */
 @Timeout(60)
-class PasswordsTest {
-
-    @TempDir
-    private Path directory;
-
-    private final SshConnections connections = new SshConnections(Optional.empty());
-    private EmbeddedSshServer server;
-
-    @BeforeEach
-    void start() throws IOException {
-        server = EmbeddedSshServer.start(directory, "alpha");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        connections.close();
-        server.close();
-    }
+class PasswordsTest extends SshServerFixture {
 
     @Test
     void logs_in_with_a_password() throws Exception {

@@ -7,38 +7,22 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-class PrefetchedConnectionTest {
+class PrefetchedConnectionTest extends SshServerFixture {
 
-    @TempDir
-    private Path directory;
-
-    private final SshConnections connections = new SshConnections(Optional.empty());
-    private EmbeddedSshServer server;
     private Connection host;
 
     @BeforeEach
     void start() throws Exception {
-        server = EmbeddedSshServer.start(directory, "alpha");
         host = connections.connect("alpha", server.endpoint(), Duration.ZERO, _ -> {});
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        connections.close();
-        server.close();
     }
 
     @Test

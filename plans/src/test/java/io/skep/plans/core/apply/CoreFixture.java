@@ -148,4 +148,18 @@ public final class CoreFixture {
                 })
                 .toList();
     }
+
+    /** Applies with a crash at the given point, and returns whether the point was reached. */
+    boolean applyWithCrash(FakeTopologyBuilder desired, int crashPoint) {
+        Plan plan = plan(desired);
+        storeDecorator = store -> Crash.at(crashPoint, store);
+        try {
+            apply(plan);
+            return false;
+        } catch (Crash _) {
+            return true;
+        } finally {
+            storeDecorator = store -> store;
+        }
+    }
 }

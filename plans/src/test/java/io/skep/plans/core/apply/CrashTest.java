@@ -1,7 +1,6 @@
 package io.skep.plans.core.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
@@ -82,7 +81,7 @@ class CrashTest {
         boolean crashed = true;
         while (crashed) {
             CoreFixture fixture = new CoreFixture(newDirectory("unwanted", crashPoint));
-            crashed = applyWithCrash(fixture, SMALL, crashPoint++);
+            crashed = fixture.applyWithCrash(SMALL, crashPoint++);
             fixture.apply(new FakeTopologyBuilder());
             assertThat(fixture.fleet.objects()).isEmpty();
             assertThat(fixture.state().resources()).isEmpty();
@@ -99,7 +98,7 @@ class CrashTest {
         for (int round = 0; round < 6; round++) {
             FakeTopologyBuilder desired = randomTopology(random);
             for (int kills = random.nextInt(4); kills > 0; kills--) {
-                applyWithCrash(fixture, desired, random.nextInt(40));
+                fixture.applyWithCrash(desired, random.nextInt(40));
             }
             if (random.nextInt(3) > 0) {
                 assertConverges(fixture, desired, "seed " + seed + ", round " + round);
@@ -115,27 +114,12 @@ class CrashTest {
             CoreFixture fixture = new CoreFixture(newDirectory("every", crashPoint));
             fixture.apply(before);
             long serial = fixture.state().serial();
-            crashed = applyWithCrash(fixture, after, crashPoint);
+            crashed = fixture.applyWithCrash(after, crashPoint);
             assertThat(fixture.state().serial()).isGreaterThanOrEqualTo(serial);
             assertConverges(fixture, after, "killed at crash point " + crashPoint);
             crashPoint++;
         }
         assertThat(crashPoint).isGreaterThan(12);
-    }
-
-    /** Applies with a crash at the given point, and returns whether the point was reached. */
-    private static boolean applyWithCrash(CoreFixture fixture, FakeTopologyBuilder desired, int crashPoint) {
-        Plan plan = fixture.plan(desired);
-        fixture.storeDecorator = store -> Crash.at(crashPoint, store);
-        try {
-            Throwable thrown = catchThrowable(() -> fixture.apply(plan));
-            assertThat(thrown == null || thrown instanceof Crash)
-                    .as("%s", thrown)
-                    .isTrue();
-            return thrown != null;
-        } finally {
-            fixture.storeDecorator = store -> store;
-        }
     }
 
     private static void assertConverges(CoreFixture fixture, FakeTopologyBuilder desired, String description) {

@@ -87,7 +87,7 @@ class CreateBeforeDestroyTest {
         while (crashed) {
             CoreFixture fixture = newFixture("down", crashPoint);
             fixture.apply(topologyWith("one", "red"));
-            crashed = applyWithCrash(fixture, topologyWith("two", "red"), crashPoint++);
+            crashed = fixture.applyWithCrash(topologyWith("two", "red"), crashPoint++);
             fixture.apply(new FakeTopologyBuilder());
             assertThat(fixture.fleet.objects())
                     .as("killed at crash point " + crashPoint)
@@ -105,7 +105,7 @@ class CreateBeforeDestroyTest {
         List<String> names = List.of("one", "two", "three");
         for (int round = 0; round < 12; round++) {
             String name = names.get(random.nextInt(names.size()));
-            applyWithCrash(fixture, topologyWith(name, "red"), random.nextInt(30));
+            fixture.applyWithCrash(topologyWith(name, "red"), random.nextInt(30));
             if (random.nextInt(3) == 0) {
                 FakeTopologyBuilder desired = topologyWith(name, "blue");
                 assertThat(fixture.apply(fixture.plan(desired)).isComplete()).isTrue();
@@ -120,7 +120,7 @@ class CreateBeforeDestroyTest {
         while (crashed) {
             CoreFixture fixture = newFixture(title, crashPoint);
             fixture.apply(topologyWith("one", "red"));
-            crashed = applyWithCrash(fixture, topologyWith("two", "red"), crashPoint);
+            crashed = fixture.applyWithCrash(topologyWith("two", "red"), crashPoint);
             FakeTopologyBuilder desired = topologyWith(next, "red");
             assertThat(fixture.fleet.objects().stream().map(FakeObject::address))
                     .containsAnyOf("one", "two");
@@ -129,20 +129,6 @@ class CreateBeforeDestroyTest {
             crashPoint++;
         }
         assertThat(crashPoint).isGreaterThan(12);
-    }
-
-    private static boolean applyWithCrash(CoreFixture fixture, FakeTopologyBuilder desired, int crashPoint) {
-        Plan plan = fixture.plan(desired);
-        fixture.storeDecorator = store -> Crash.at(crashPoint, store);
-        try {
-            Throwable thrown = catchThrowable(() -> fixture.apply(plan));
-            assertThat(thrown == null || thrown instanceof Crash)
-                    .as("%s", thrown)
-                    .isTrue();
-            return thrown != null;
-        } finally {
-            fixture.storeDecorator = store -> store;
-        }
     }
 
     private static void assertConverged(

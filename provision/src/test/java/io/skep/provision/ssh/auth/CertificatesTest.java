@@ -10,8 +10,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.lab.LocalCommands;
-import io.skep.provision.ssh.EmbeddedSshServer;
-import io.skep.provision.ssh.SshConnections;
+import io.skep.provision.ssh.SshServerFixture;
 import io.skep.provision.ssh.auth.HostKeyCheck.HostCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,35 +21,21 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests OpenSSH user and host certificates from ssh-keygen against an in-process server. */
 @Timeout(60)
-class CertificatesTest {
+class CertificatesTest extends SshServerFixture {
 
-    @TempDir
-    private Path directory;
-
-    private final SshConnections connections = new SshConnections(Optional.empty());
-    private EmbeddedSshServer server;
     private Path authority;
 
     @BeforeEach
     void start() throws IOException {
-        server = EmbeddedSshServer.start(directory, "alpha");
         authority = generateKey("authority", "ed25519");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        connections.close();
-        server.close();
     }
 
     @ParameterizedTest
