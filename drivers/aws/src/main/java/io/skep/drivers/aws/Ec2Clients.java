@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,11 +20,16 @@ import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 
 /** Creates EC2 clients on first use and caches one for each region and endpoint. */
 final class Ec2Clients {
+
+    /** The SDK's default waits after a transient error. The SDK sleeps by itself, and takes no sleeper. */
+    static final BackoffStrategy SDK_BACKOFF =
+            BackoffStrategy.exponentialDelay(Duration.ofMillis(50), Duration.ofSeconds(20));
 
     private static final int MAX_ATTEMPTS = 8;
 
@@ -33,6 +39,7 @@ final class Ec2Clients {
     private final AwsCredentialsProvider credentials;
     private final RetryPolicy stateChangePolicy;
     private final RetryPolicy consistencyPolicy;
+    private final BackoffStrategy transientBackoff;
     private final RetryPolicy.Sleeper sleeper;
     private final Map<String, String> environment;
     private final Map<ClientKey, Ec2Client> clients = new ConcurrentHashMap<>();
@@ -42,6 +49,7 @@ final class Ec2Clients {
             AwsCredentialsProvider credentials,
             RetryPolicy stateChangePolicy,
             RetryPolicy consistencyPolicy,
+            BackoffStrategy transientBackoff,
             RetryPolicy.Sleeper sleeper,
             Map<String, String> environment) {
         this.sleeper = sleeper;
@@ -50,6 +58,7 @@ final class Ec2Clients {
         this.credentials = credentials;
         this.stateChangePolicy = stateChangePolicy;
         this.consistencyPolicy = consistencyPolicy;
+        this.transientBackoff = transientBackoff;
     }
 
     /**
@@ -123,6 +132,7 @@ final class Ec2Clients {
                         .useClientDefaults(false)
                         .retryOnException(Ec2Clients::isTransient)
                         .maxAttempts(MAX_ATTEMPTS)
+                        .backoffStrategy(transientBackoff)
                         .build()));
         key.endpoint().or(this::configuredEndpoint).map(URI::create).ifPresent(builder::endpointOverride);
         return builder.build();

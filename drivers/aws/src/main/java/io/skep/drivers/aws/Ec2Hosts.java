@@ -56,6 +56,7 @@ final class Ec2Hosts {
                 AwsCredentials.resolve(Optional.empty(), environment),
                 Ec2Region.STATE_CHANGE,
                 Ec2Region.CONSISTENCY,
+                Ec2Clients.SDK_BACKOFF,
                 Thread::sleep,
                 environment));
     }

@@ -235,6 +235,7 @@ class AwsFaultsTest {
                         Optional.empty(), Map.of("HOME", directory.toString(), "AWS_EC2_METADATA_DISABLED", "true")),
                 Ec2Region.STATE_CHANGE,
                 Ec2Region.CONSISTENCY,
+                Ec2Clients.SDK_BACKOFF,
                 new SimulatedTime(),
                 Map.of());
         Driver driver = new AwsDriver(() -> new Ec2Hosts(withoutCredentials));

@@ -1,8 +1,8 @@
 package io.skep.drivers.aws;
 
-import io.skep.plans.backends.remote.MotoServer;
 import io.skep.drivers.Driver;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.backends.remote.MotoServer;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -18,6 +18,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 import software.amazon.awssdk.services.ec2.model.Filter;
@@ -82,8 +83,14 @@ record Ec2TestAccount(StrictEc2 transport, Ec2Client client) {
     }
 
     Driver driver(StrictEc2 ec2) {
-        return new AwsDriver(() -> new Ec2Hosts(
-                new Ec2Clients(ec2, CREDENTIALS, STATE_CHANGE, CONSISTENCY, ec2.cloudFaults().time, Map.of())));
+        return new AwsDriver(() -> new Ec2Hosts(new Ec2Clients(
+                ec2,
+                CREDENTIALS,
+                STATE_CHANGE,
+                CONSISTENCY,
+                BackoffStrategy.retryImmediately(),
+                ec2.cloudFaults().time,
+                Map.of())));
     }
 
     static Map<String, Value> settings(Map<String, ? extends Value> overrides) {

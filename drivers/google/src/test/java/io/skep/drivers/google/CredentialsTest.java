@@ -52,6 +52,7 @@ class CredentialsTest {
     private String findHostInSubprocess(Path credentials, String... endpoint) throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 FindHostMain.class.getName(),
