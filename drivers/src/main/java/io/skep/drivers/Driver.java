@@ -144,6 +144,14 @@ public interface Driver {
     }
 
     /**
+     * Returns whether the driver resolves the paths in its settings with {@link Site#path}. If so, skep stores them in
+     * a portable form, so that the state works in another checkout. Other drivers get their paths as written.
+     */
+    default boolean acceptsPortablePaths() {
+        return false;
+    }
+
+    /**
      * Returns the names of the settings whose change makes {@link #create} reboot a running host. skep uses them to
      * prepare what runs on the host for the reboot.
      */

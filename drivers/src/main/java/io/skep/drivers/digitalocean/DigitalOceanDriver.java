@@ -12,6 +12,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.drivers.support.JsonClient.Channel;
 import io.skep.drivers.support.Waiting;
 import io.skep.plans.apply.Ownership;
@@ -42,7 +43,7 @@ import tools.jackson.databind.JsonNode;
  * Machine's {@code config.json}. No setting is needed to locate it. The key pair is {@code SSHKeyID}, but only if {@code
  * SSHKeyFingerprint} is empty: otherwise the key is the user's own, and must stay.
  */
-public final class DigitalOceanDriver implements Driver, PowerControl, ExternalHosts {
+public final class DigitalOceanDriver extends CloudDriver implements PowerControl, ExternalHosts {
 
     private final Map<String, String> environment;
     private final Channel channel;
@@ -57,30 +58,11 @@ public final class DigitalOceanDriver implements Driver, PowerControl, ExternalH
             HttpTransport transport,
             InstantSource clock,
             RetryPolicy.Sleeper sleeper) {
+        super("digitalocean", 10, Trait.FILTERS_SWARM_TRAFFIC, Trait.EXPOSES_HOST_KEY);
         this.environment = Map.copyOf(environment);
         RequestBudget budget = new RequestBudget(
                 "DigitalOcean", DigitalOceanClient.REQUESTS_PER_MINUTE, Duration.ofMinutes(1), clock, sleeper);
         this.channel = new Channel("DigitalOcean", transport, budget, new Waiting(clock, sleeper), _ -> {});
-    }
-
-    @Override
-    public String name() {
-        return "digitalocean";
-    }
-
-    @Override
-    public boolean filtersSwarmTraffic() {
-        return true;
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 10;
-    }
-
-    @Override
-    public boolean exposesHostKey() {
-        return true;
     }
 
     @Override

@@ -62,6 +62,11 @@ public final class GenericDriver implements Driver {
     }
 
     @Override
+    public boolean acceptsPortablePaths() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return SETTINGS;
     }

@@ -2,7 +2,6 @@ package io.skep.drivers.hetzner;
 
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
-import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -12,6 +11,7 @@ import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.support.ApiException;
 import io.skep.drivers.support.CloudAccess;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.JsonClient.Channel;
 import io.skep.drivers.support.Waiting;
@@ -37,7 +37,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Provisions hosts as Hetzner Cloud servers on a private network, behind firewalls. */
-public final class HetznerDriver implements Driver, PowerControl {
+public final class HetznerDriver extends CloudDriver implements PowerControl {
     private final HetznerClient project;
 
     /** Creates a driver that reads its token from the environment. */
@@ -50,6 +50,7 @@ public final class HetznerDriver implements Driver, PowerControl {
             HttpTransport transport,
             InstantSource clock,
             RetryPolicy.Sleeper sleeper) {
+        super("hetzner", 10, Trait.EXPOSES_HOST_KEY);
         // The limit refills continuously, so a sliding window of an hour would stall a run that Hetzner accepts.
         RequestBudget budget = RequestBudget.unlimited("Hetzner Cloud", clock, sleeper);
         project = new HetznerClient(
@@ -60,21 +61,6 @@ public final class HetznerDriver implements Driver, PowerControl {
                         budget,
                         new Waiting(clock, sleeper),
                         _ -> {}));
-    }
-
-    @Override
-    public String name() {
-        return "hetzner";
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 10;
-    }
-
-    @Override
-    public boolean exposesHostKey() {
-        return true;
     }
 
     @Override

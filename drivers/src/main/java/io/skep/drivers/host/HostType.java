@@ -64,13 +64,6 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     private static final Set<String> PASSWORDS = Set.of("passphrase", "password", "sudo_password");
 
     /**
-     * The drivers whose path settings are converted to portable form, because they are known to resolve paths with
-     * {@link Site#path}. Other drivers get their paths as written.
-     */
-    private static final Set<String> DRIVERS_WITH_PORTABLE_PATHS =
-            Set.of("generic", "aws", "digitalocean", "google", "hetzner", "jclouds", "openstack", VmReference.DRIVER);
-
-    /**
      * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
      */
     private static final String RESTARTED_BY = "restarted_by";
@@ -124,10 +117,11 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         if (driverBlock.getKey().equals(VmReference.DRIVER)) {
             rejectSensitiveOutputs(block, "driver." + driverBlock.getKey() + ".", configured);
         }
-        for (String problem : Drivers.named(driverBlock.getKey()).problems(configured)) {
+        Driver driver = Drivers.named(driverBlock.getKey());
+        for (String problem : driver.problems(configured)) {
             block.diagnostics().error("Invalid driver settings", block.address() + ": " + problem, block.range());
         }
-        Entries settings = simulated ? configured : completeSettings(block, driverBlock.getKey(), configured);
+        Entries settings = simulated ? configured : completeSettings(block, driver, configured);
         HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
                 ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
@@ -141,10 +135,10 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 block.range().toString());
     }
 
-    private static Entries completeSettings(EvaluatedBlock block, String driver, Entries configured) {
+    private static Entries completeSettings(EvaluatedBlock block, Driver driver, Entries configured) {
         try {
-            Entries settings = Drivers.named(driver).completed(configured, block.files());
-            return DRIVERS_WITH_PORTABLE_PATHS.contains(driver)
+            Entries settings = driver.completed(configured, block.files());
+            return driver.acceptsPortablePaths()
                     ? HostPaths.mapSettings(
                             settings, new LocalPaths(block.files().path("."))::toPortable)
                     : settings;

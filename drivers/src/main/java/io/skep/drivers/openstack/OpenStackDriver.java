@@ -12,6 +12,7 @@ import io.skep.drivers.PowerControl;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.drivers.support.Waiting;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.JdkHttpTransport;
@@ -34,7 +35,7 @@ import java.util.function.Function;
  * {@code ExistingKey} is set). As with Docker Machine, the floating IP stays in the project, and {@code KILLED} is an
  * ordinary stop, because Nova has no forced one.
  */
-public final class OpenStackDriver implements Driver, PowerControl, ExternalHosts {
+public final class OpenStackDriver extends CloudDriver implements PowerControl, ExternalHosts {
     private record Connection(OpenStackClient client, String keyName, Object groupLock) {}
 
     private record CloudLocation(String keystoneUrl, Optional<String> region) {
@@ -63,29 +64,10 @@ public final class OpenStackDriver implements Driver, PowerControl, ExternalHost
             Map<String, String> environment,
             Waiting waiting,
             Function<Optional<String>, HttpTransport> transportForCaFile) {
+        super("openstack", 10, Trait.FILTERS_SWARM_TRAFFIC, Trait.EXPOSES_HOST_KEY);
         this.environment = environment;
         this.transportForCaFile = transportForCaFile;
         this.waiting = waiting;
-    }
-
-    @Override
-    public String name() {
-        return "openstack";
-    }
-
-    @Override
-    public boolean filtersSwarmTraffic() {
-        return true;
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 10;
-    }
-
-    @Override
-    public boolean exposesHostKey() {
-        return true;
     }
 
     @Override

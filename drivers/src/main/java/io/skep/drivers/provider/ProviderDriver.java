@@ -80,6 +80,11 @@ public final class ProviderDriver implements Driver {
     }
 
     @Override
+    public boolean acceptsPortablePaths() {
+        return true;
+    }
+
+    @Override
     public Schema settings() {
         return SETTINGS;
     }

@@ -9,6 +9,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An external host's {@code id} is its instance ID ({@code InstanceId} in Docker Machine's config.json), which the
  * settings {@code region} and {@code endpoint} locate. A key pair is given by its name ({@code KeyName}).
  */
-public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
+public final class AwsDriver extends CloudDriver implements PowerControl, ExternalHosts {
 
     private final Supplier<Ec2Hosts> hostsFactory;
     private @Nullable Ec2Hosts hosts;
@@ -41,22 +42,8 @@ public final class AwsDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     AwsDriver(Supplier<Ec2Hosts> hostsFactory) {
+        super("aws", 20, Trait.FILTERS_SWARM_TRAFFIC);
         this.hostsFactory = hostsFactory;
-    }
-
-    @Override
-    public String name() {
-        return "aws";
-    }
-
-    @Override
-    public boolean filtersSwarmTraffic() {
-        return true;
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 20;
     }
 
     @Override

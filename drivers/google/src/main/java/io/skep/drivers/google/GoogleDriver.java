@@ -9,6 +9,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * that is to be killed, also deletes the disk {@code NAME-disk}, and leaves the shared firewall rule {@code
  * docker-machines}. A machine with {@code UseExisting} was not created by Docker Machine and must not be destroyed.
  */
-public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
+public final class GoogleDriver extends CloudDriver implements PowerControl, ExternalHosts {
 
     private final Map<String, String> environment;
     private final Pace clock;
@@ -45,23 +46,9 @@ public final class GoogleDriver implements Driver, PowerControl, ExternalHosts {
     }
 
     GoogleDriver(Map<String, String> environment, Pace clock) {
+        super("google", 20, Trait.FILTERS_SWARM_TRAFFIC);
         this.environment = Map.copyOf(environment);
         this.clock = clock;
-    }
-
-    @Override
-    public String name() {
-        return "google";
-    }
-
-    @Override
-    public boolean filtersSwarmTraffic() {
-        return true;
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 20;
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.skep.drivers.jclouds;
 
 import io.skep.drivers.CloudAccount;
 import io.skep.drivers.CloudIdSource;
-import io.skep.drivers.Driver;
 import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.CloudDriver;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.retry.RetryPolicy;
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Provisions hosts on the clouds listed in {@link JcloudsProvider}. No jclouds class is loaded until a cloud is first
  * queried.
  */
-public final class JcloudsDriver implements Driver {
+public final class JcloudsDriver extends CloudDriver {
 
     /** Creates the client of one cloud. */
     interface NodeServiceFactory {
@@ -62,25 +62,11 @@ public final class JcloudsDriver implements Driver {
             InstantSource clock,
             RetryPolicy.Sleeper sleeper,
             NodeServiceFactory nodeServiceFactory) {
+        super("jclouds", 5, Trait.EXPOSES_HOST_KEY);
         this.environment = environment;
         this.clock = clock;
         this.sleeper = sleeper;
         this.nodeServiceFactory = nodeServiceFactory;
-    }
-
-    @Override
-    public String name() {
-        return "jclouds";
-    }
-
-    @Override
-    public int maxConcurrentCreates() {
-        return 5;
-    }
-
-    @Override
-    public boolean exposesHostKey() {
-        return true;
     }
 
     @Override
