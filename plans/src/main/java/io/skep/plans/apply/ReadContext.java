@@ -1,5 +1,6 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -111,6 +112,10 @@ public interface ReadContext {
      */
     default ReadOnlyConnection connectReadOnly(Address host, Entries outputs)
             throws RemoteException, InterruptedException {
-        throw new RemoteException(host.label() + " can be reached at another endpoint only during a refresh", false);
+        throw new RemoteException(
+                        "cannot connect to " + host.label()
+                                + " at its new address, because skep follows a changed address only while it plans",
+                        false)
+                .advising(NextStep.skep("plan"));
     }
 }

@@ -136,7 +136,9 @@ public final class BackupFile {
         String name = String.valueOf(file.getFileName());
         List<String> lines = readLines(file);
         if (lines.size() < 2 || !StateEncryption.isEncrypted(lines.getFirst())) {
-            throw new UserError(name + " is not a swarm backup, or it is truncated.");
+            throw new UserError(
+                    name
+                            + " is not a swarm backup, or it is truncated. Use another backup: `skep swarm backups` lists the complete ones.");
         }
         EncryptionEnvelope envelope = encryption.envelope(lines.getFirst(), name);
         if (!envelope.context().kind().equals(KIND)) {

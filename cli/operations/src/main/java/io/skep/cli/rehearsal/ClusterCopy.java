@@ -18,6 +18,7 @@ import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
@@ -215,7 +216,9 @@ public final class ClusterCopy implements AutoCloseable {
             }
             return result.stdout();
         } catch (IOException e) {
-            throw new RemoteException("cannot run docker: " + e.getMessage(), false, e);
+            throw new RemoteException("cannot run docker: " + e.getMessage(), false, e)
+                    .advising(NextStep.manual(
+                            "Install the Docker CLI on this machine, and check that `docker version` works."));
         }
     }
 

@@ -21,10 +21,10 @@ final class ProviderDownloads {
     /**
      * A package that is ready to be locked.
      *
-     * @param vouched the checksums of the release's files for all platforms, if a trusted origin listed them
+     * @param checksums the checksums of the release's files for all platforms, if a trusted origin listed them
      * @param origin where it came from, for the user
      */
-    record Obtained(UnpackedPackage build, List<String> vouched, String origin) {}
+    record Obtained(UnpackedPackage build, List<String> checksums, String origin) {}
 
     private final Map<String, String> environment;
     private final Consumer<String> progress;
@@ -61,16 +61,16 @@ final class ProviderDownloads {
     /**
      * Downloads a release, unless the cache has the very package that its origin offers.
      *
-     * @param trusted the lock file's checksums, if it has any
+     * @param locked the lock file's checksums, if it has any
      * @param signatureSuffices whether a signed package is accepted although it has none of them
      */
-    Obtained obtain(ProviderRelease release, List<String> trusted, boolean signatureSuffices, PackageCache cache)
+    Obtained obtain(ProviderRelease release, List<String> locked, boolean signatureSuffices, PackageCache cache)
             throws IOException {
         PackageOrigin origin = originOf(release.source());
         Offer offer = origin.offer(release);
-        boolean vouched =
+        boolean isOriginTrusted =
                 offer.signer().isPresent() || origin instanceof NetworkMirror || mayBeUnsigned(release.source());
-        if (!vouched && trusted.isEmpty()) {
+        if (!isOriginTrusted && locked.isEmpty()) {
             throw new UserError(
                     "Provider " + release + " has no signature that skep can verify: " + origin
                             + " lists no key for it.",
@@ -90,7 +90,7 @@ final class ProviderDownloads {
 
             @Override
             public void verify(UnpackedPackage build) {
-                if (!build.matches(trusted)
+                if (!build.matches(locked)
                         && !(signatureSuffices && offer.signer().isPresent())) {
                     throw new UserError(build.mismatch(origin), UnpackedPackage.TRUST);
                 }
@@ -98,7 +98,7 @@ final class ProviderDownloads {
         };
         return new Obtained(
                 cache.add(release, archive),
-                vouched ? offer.allPlatforms() : List.of(),
+                isOriginTrusted ? offer.allPlatforms() : List.of(),
                 origin + offer.signer().map(key -> ", signed with key " + key).orElse(", without a signature"));
     }
 

@@ -136,7 +136,7 @@ public final class ProviderInstaller {
         Optional<Pin> locked = previous.filter(pin -> pin.version().equals(version));
         Obtained obtained = obtain(release, locked);
         Optional<Pin> kept = locked.filter(pin -> obtained.build().matches(pin.hashes()));
-        List<String> hashes = new ArrayList<>(obtained.vouched());
+        List<String> hashes = new ArrayList<>(obtained.checksums());
         hashes.add(obtained.build().runnable().hash());
         kept.ifPresent(pin -> hashes.addAll(pin.hashes()));
         String replaced = previous.filter(_ -> locked.isEmpty())

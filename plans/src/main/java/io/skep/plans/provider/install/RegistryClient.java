@@ -249,7 +249,10 @@ final class RegistryClient {
                 .findFirst();
         if (token.filter(value -> !value.matches("\\p{Print}+")).isPresent()) {
             // The HTTP client would put the value into its error.
-            throw new UserError(tokenVariable(host) + " has a character that a token cannot have.");
+            throw new UserError(
+                    tokenVariable(host) + " has a character that a token cannot have.",
+                    NextStep.manual(
+                            "Set " + tokenVariable(host) + " to the token alone, on one line and in printable ASCII."));
         }
         return token;
     }

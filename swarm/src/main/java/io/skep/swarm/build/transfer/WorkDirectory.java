@@ -2,6 +2,7 @@ package io.skep.swarm.build.transfer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -81,7 +82,9 @@ record WorkDirectory(EngineLocation location, Connection connection, Path local,
         return connection
                 .download(path + "/" + name)
                 .orElseThrow(
-                        () -> new RemoteException(location.label() + ": " + path + "/" + name + " is missing", false));
+                        () -> new RemoteException(location.label() + ": " + path + "/" + name + " is missing", false)
+                                .advising(NextStep.manual("Check that nothing else deletes files in " + path
+                                        + ". The next apply prepares the image again.")));
     }
 
     /** Returns a file of any size on this machine. A host's file is downloaded once. */
