@@ -4,6 +4,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.retry.TimeLimits;
 import java.io.PrintWriter;
@@ -45,7 +46,8 @@ public final class Main {
             out.println(SkepVersion.text());
             return ExitCode.SUCCESS.number();
         }
-        ClassPreloader.start();
+        // Every topology needs the security providers, and loading them takes 10 ms.
+        Thread.ofPlatform().daemon().name("class preloader").start(() -> Sha256.hex(new byte[0]));
         return run(args, CommandContext.system(out, err));
     }
 

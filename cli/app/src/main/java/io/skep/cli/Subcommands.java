@@ -18,10 +18,8 @@ import io.skep.cli.command.inspect.StatusCommand;
 import io.skep.cli.command.inspect.UiCommand;
 import io.skep.cli.command.operate.ActivateCommand;
 import io.skep.cli.command.operate.DrainCommand;
+import io.skep.cli.command.operate.PowerCommand;
 import io.skep.cli.command.operate.RebalanceCommand;
-import io.skep.cli.command.operate.RestartCommand;
-import io.skep.cli.command.operate.StartCommand;
-import io.skep.cli.command.operate.StopCommand;
 import io.skep.cli.command.operate.SwarmCommand;
 import io.skep.cli.command.operate.VolumeCommand;
 import io.skep.cli.command.state.AdoptCommand;
@@ -91,9 +89,9 @@ final class Subcommands {
                             new Subcommand("drain", DrainCommand::new),
                             new Subcommand("activate", ActivateCommand::new),
                             new Subcommand("rebalance", RebalanceCommand::new),
-                            new Subcommand("stop", StopCommand::new),
-                            new Subcommand("start", StartCommand::new),
-                            new Subcommand("restart", RestartCommand::new),
+                            new Subcommand("stop", PowerCommand.Stop::new),
+                            new Subcommand("start", PowerCommand.Start::new),
+                            new Subcommand("restart", PowerCommand.Restart::new),
                             new Subcommand("volume", VolumeCommand::new),
                             new Subcommand("swarm", SwarmCommand::new))),
             new HelpGroup(

@@ -1,23 +1,17 @@
 package io.skep.cli;
 
 import io.skep.cli.context.SkepVersion;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Prints the version. {@link Main} handles a plain {@code skep version} itself; this class provides the help and
  * handles invocations with flags.
  */
 @Command(name = "version", description = "Show the version of skep.", footer = "  skep version")
-final class VersionCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+final class VersionCommand extends ChildCommand {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 

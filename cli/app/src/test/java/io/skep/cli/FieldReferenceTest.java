@@ -10,6 +10,7 @@ import io.skep.plans.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class FieldReferenceTest {
                 case "engine" ->
                     text.append(
                             "\n## engine\n\nA profile that hosts can refer to. It takes the fields of a host's `engine` block, except `profile`.\n");
-                default -> appendTable(text, block.name(), FieldDescription.of(block.schema()));
+                default -> appendTable(text, block.name(), fieldsOf("", block.schema()));
             }
         }
         return text.toString();
@@ -58,10 +59,10 @@ class FieldReferenceTest {
 
     /** Appends the host's attributes, then a separate table for each unlabeled nested block, because those are long. */
     private static void appendHostTables(StringBuilder text, Schema schema) {
-        appendTable(text, "host", FieldDescription.of(new Schema(schema.attributes(), List.of())));
+        appendTable(text, "host", fieldsOf("", new Schema(schema.attributes(), List.of())));
         for (Nested nested : schema.blocks()) {
             if (nested.labelled().isEmpty()) {
-                appendTable(text, nested.name() + " of a host", FieldDescription.of(nested.schema()));
+                appendTable(text, nested.name() + " of a host", fieldsOf("", nested.schema()));
             }
         }
     }
@@ -84,5 +85,15 @@ class FieldReferenceTest {
                             field.description()))
                     .append(" |\n");
         }
+    }
+
+    /** Describes all fields of a block and its nested blocks, except those that depend on a block's label. */
+    private static List<FieldDescription> fieldsOf(String prefix, Schema schema) {
+        List<FieldDescription> fields = new ArrayList<>();
+        schema.attributes().forEach(attribute -> fields.add(FieldDescription.of(prefix + attribute.name(), attribute)));
+        schema.blocks()
+                .forEach(block -> fields.addAll(
+                        fieldsOf(prefix + block.name() + (block.repeated() ? "[]." : "."), block.schema())));
+        return fields;
     }
 }

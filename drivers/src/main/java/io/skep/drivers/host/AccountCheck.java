@@ -11,7 +11,6 @@ import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
@@ -70,7 +69,7 @@ public record AccountCheck(SortedMap<String, SortedSet<String>> hostsByAccount, 
 
     /** Returns whether a host certainly cannot be created. */
     public boolean hasErrors() {
-        return diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+        return diagnostics.stream().anyMatch(Diagnostic::isError);
     }
 
     private static Map<Request, SortedSet<String>> requestsOf(Plan plan) {

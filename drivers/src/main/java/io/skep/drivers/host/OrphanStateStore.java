@@ -12,7 +12,6 @@ import io.skep.plans.core.state.StateStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -23,7 +22,7 @@ public record OrphanStateStore(State state) implements StateStore {
 
     /** Creates a store whose state has the given lineage and contains the given hosts. */
     public static OrphanStateStore of(String topology, String lineage, List<TaggedHosts.TaggedHost> hosts) {
-        State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
+        State state = State.empty(lineage, topology);
         for (TaggedHosts.TaggedHost host : hosts) {
             OwnedResource owned = host.toOwnedResource();
             state = state.with(new ResourceState(

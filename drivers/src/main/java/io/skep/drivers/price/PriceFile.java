@@ -20,7 +20,6 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -106,9 +105,7 @@ public final class PriceFile {
                     "Unknown driver",
                     "Driver \"" + driver + "\" does not exist.",
                     block.labels().getFirst().range());
-            problems.add(NameSuggester.hint(driver, driverSchemas.names())
-                    .map(unknown::withHint)
-                    .orElse(unknown));
+            problems.add(unknown.suggesting(driver, driverSchemas.names()));
             return Optional.empty();
         }
         Entries values = decode(block.body(), withPrices(schema.get()), block.title(), block.header());

@@ -3,16 +3,14 @@ package io.skep.drivers.registry;
 import io.skep.drivers.Driver;
 import io.skep.drivers.support.Installation;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.local.LocalPaths;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Finds the drivers that are not on skep's class path. Each is a directory of jars: the user's are in {@code ~/.skep/drivers} or
@@ -36,14 +34,7 @@ record DriverDirectories(Path userDirectory, List<String> bundled, Optional<Path
 
     SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>(bundled);
-        if (Files.isDirectory(userDirectory)) {
-            try (Stream<Path> entries = Files.list(userDirectory)) {
-                entries.filter(Files::isDirectory)
-                        .forEach(directory -> names.add(directory.getFileName().toString()));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot list the drivers in " + userDirectory, e);
-            }
-        }
+        names.addAll(LocalDirectory.subdirectoryNames(userDirectory));
         return names;
     }
 

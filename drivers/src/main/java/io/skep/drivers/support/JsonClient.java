@@ -1,6 +1,7 @@
 package io.skep.drivers.support;
 
 import io.skep.drivers.Site;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.http.RequestBudget;
 import io.skep.plans.remote.RemoteException;
@@ -47,9 +48,10 @@ public interface JsonClient {
             try {
                 return budget.send(transport, request.build(), progress);
             } catch (IOException e) {
-                String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+
                 throw new RemoteException(
-                        cloud + " did not respond to " + requestLine(method, target) + ": " + reason, true);
+                        cloud + " did not respond to " + requestLine(method, target) + ": " + FailureMessage.of(e),
+                        true);
             }
         }
     }

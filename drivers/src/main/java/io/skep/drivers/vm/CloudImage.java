@@ -3,6 +3,7 @@ package io.skep.drivers.vm;
 import io.skep.drivers.LocalMutex;
 import io.skep.drivers.Site;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.remote.RemoteException;
@@ -77,7 +78,7 @@ public record CloudImage(String source, Optional<String> checksum) {
                 return file;
             });
         } catch (IOException e) {
-            throw new RemoteException("Cannot download the image " + source + ": " + reason(e), true, e);
+            throw new RemoteException("Cannot download the image " + source + ": " + FailureMessage.of(e), true, e);
         }
     }
 
@@ -107,9 +108,5 @@ public record CloudImage(String source, Optional<String> checksum) {
 
     private static boolean isRemote(String location) {
         return location.startsWith("http://") || location.startsWith("https://");
-    }
-
-    private static String reason(IOException e) {
-        return Optional.ofNullable(e.getMessage()).orElseGet(() -> e.getClass().getSimpleName());
     }
 }

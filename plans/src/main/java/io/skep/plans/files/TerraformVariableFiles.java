@@ -2,13 +2,10 @@ package io.skep.plans.files;
 
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.skep.plans.local.LocalDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds the variable files that Terraform would load automatically and skep does not. */
 public final class TerraformVariableFiles {
@@ -22,7 +19,9 @@ public final class TerraformVariableFiles {
      * has {@code .tf} files, because the variable files then belong to Terraform.
      */
     public static List<Diagnostic> warnings(Path directory, List<VariableInput> inputs) {
-        List<String> names = listFileNames(directory);
+        List<String> names = LocalDirectory.list(directory).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
         if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
             return List.of();
         }
@@ -38,18 +37,5 @@ public final class TerraformVariableFiles {
                                         .replace(".tfvars", ".skepvars")
                                 + ", or pass it with -var-file."))
                 .toList();
-    }
-
-    private static List<String> listFileNames(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> directory.relativize(file).toString())
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the directory " + directory, e);
-        }
     }
 }

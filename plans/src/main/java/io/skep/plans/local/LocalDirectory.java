@@ -1,13 +1,14 @@
 package io.skep.plans.local;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Deletes directory trees on the local machine. */
+/** Lists and deletes directories on the local machine. */
 public final class LocalDirectory {
 
     private LocalDirectory() {}
@@ -28,7 +29,24 @@ public final class LocalDirectory {
 
     private static List<Path> children(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
+            return files.sorted().toList();
         }
+    }
+
+    /** Returns the entries of a directory, sorted. There are none if the path is not a directory. */
+    public static List<Path> list(Path directory) {
+        try {
+            return Files.isDirectory(directory) ? children(directory) : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the directory " + directory, e);
+        }
+    }
+
+    /** Returns the names of a directory's subdirectories, sorted. */
+    public static List<String> subdirectoryNames(Path directory) {
+        return list(directory).stream()
+                .filter(Files::isDirectory)
+                .map(entry -> entry.getFileName().toString())
+                .toList();
     }
 }

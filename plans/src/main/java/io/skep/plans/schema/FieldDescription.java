@@ -2,8 +2,6 @@ package io.skep.plans.schema;
 
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.ValuePrinter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -33,20 +31,6 @@ public record FieldDescription(
                 attribute.since(),
                 attribute.replaces(),
                 attribute.description());
-    }
-
-    /** Describes all fields of a block and its nested blocks, except those that depend on a block's label. */
-    public static List<FieldDescription> of(Schema schema) {
-        List<FieldDescription> fields = new ArrayList<>();
-        collect(fields, "", schema);
-        return fields;
-    }
-
-    private static void collect(List<FieldDescription> fields, String prefix, Schema schema) {
-        schema.attributes().forEach(attribute -> fields.add(of(prefix + attribute.name(), attribute)));
-        for (Nested block : schema.blocks()) {
-            collect(fields, prefix + block.name() + (block.repeated() ? "[]." : "."), block.schema());
-        }
     }
 
     private static String defaultValue(Attribute attribute) {

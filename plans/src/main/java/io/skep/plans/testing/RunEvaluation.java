@@ -57,7 +57,7 @@ public final class RunEvaluation {
     /** Adds a diagnostic that no expectation covers. An error ends the run. */
     public void report(Diagnostic diagnostic) {
         diagnostics.add(diagnostic);
-        if (diagnostic.severity() == Severity.ERROR) {
+        if (diagnostic.isError()) {
             status = status.worst(TestStatus.ERROR);
         }
     }

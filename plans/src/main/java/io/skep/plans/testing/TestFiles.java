@@ -17,10 +17,10 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Documents;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The test files of a topology: the {@code *.skeptest.hcl}, {@code .json} and {@code .yaml} files in its directory and
@@ -90,15 +89,11 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         TreeMap<String, Path> found = new TreeMap<>();
         for (Path searchDirectory :
                 List.of(directory, directory.resolve(testDirectory).normalize())) {
-            if (Files.isDirectory(searchDirectory)) {
-                try (Stream<Path> entries = Files.list(searchDirectory)) {
-                    entries.filter(file -> FILE_NAME.matcher(file.toString()).matches()
-                                    && Files.isRegularFile(file)
-                                    && !TopologyFiles.isMetadata(file))
-                            .forEach(
-                                    file -> found.put(directory.relativize(file).toString(), file));
-                } catch (IOException e) {
-                    throw new UncheckedIOException("Cannot read directory " + searchDirectory, e);
+            for (Path file : LocalDirectory.list(searchDirectory)) {
+                if (FILE_NAME.matcher(file.toString()).matches()
+                        && Files.isRegularFile(file)
+                        && !TopologyFiles.isMetadata(file)) {
+                    found.put(directory.relativize(file).toString(), file);
                 }
             }
         }

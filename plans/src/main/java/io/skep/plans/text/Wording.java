@@ -65,4 +65,9 @@ public final class Wording {
                 .map(line -> ". Last output: " + line.strip())
                 .orElse("");
     }
+
+    /** Turns a message in lower case and without a period into a sentence. */
+    public static String sentence(String message) {
+        return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1) + ".";
+    }
 }

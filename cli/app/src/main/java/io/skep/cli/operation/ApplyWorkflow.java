@@ -3,10 +3,10 @@ package io.skep.cli.operation;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.report.InterruptHandler;
-import io.skep.cli.report.PreflightReporter;
+import io.skep.cli.report.Reporter;
 import io.skep.cli.report.Signals;
-import io.skep.cli.session.ApprovalPrompt;
 import io.skep.cli.session.CapacityErrors;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.OutputOptions;
@@ -20,6 +20,7 @@ import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.apply.Preflight;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.EventListener;
@@ -30,8 +31,9 @@ import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.value.Value;
+import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.node.SwarmPreflight;
@@ -100,12 +102,32 @@ public final class ApplyWorkflow {
         String operation = destroy ? "destroy" : "apply";
         LocalChanges localChanges = LocalChanges.neededBy(plan);
         localChanges.announce(session.reporter());
-        if (!autoApprove
-                && !new ApprovalPrompt(session.skep().context(), outputOptions).confirm(session, operation, plan)) {
+        if (!autoApprove && !isApproved(plan, operation)) {
             session.reporter().hint("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         return apply(plan, loaded.resolver(), operation, localChanges);
+    }
+
+    /** Asks the user to approve a plan. Only {@code yes} is accepted, and it may come from a pipe. */
+    private boolean isApproved(Plan plan, String operation) {
+        Optional<String> answer = Optional.empty();
+        if (outputOptions.canPrompt()) {
+            String question = operation.equals("destroy")
+                    ? "Destroy all of these resources"
+                    : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
+                            ? "Update the state to reflect these changes"
+                            : "Perform these actions";
+            session.reporter().display().print("\n" + question + "? Type \"yes\" to confirm.");
+            answer = ConfirmationPrompt.readAnswer(session.skep().context());
+        }
+        if (answer.isEmpty()) {
+            throw new UserError("The plan needs approval, but no input is available. Nothing was changed."
+                    + " Run the command in a terminal, or add -auto-approve: "
+                    + session.skep().invocation() + " " + operation + " -auto-approve"
+                    + session.options().toArguments(plan.variables().keySet()));
+        }
+        return answer.get().equals("yes");
     }
 
     /**
@@ -191,7 +213,7 @@ public final class ApplyWorkflow {
     private void checkSwarm(Plan plan, ReadContext context) throws InterruptedException {
         List<Diagnostic> diagnostics = SwarmPreflight.check(plan, context);
         session.reporter().diagnostics(diagnostics, TopologySources.of(plan), HostMessages.forPlan(plan));
-        if (diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR)) {
+        if (diagnostics.stream().anyMatch(Diagnostic::isError)) {
             throw new PreflightFailure("This plan would fail partway, for the reasons above. Nothing was changed.");
         }
     }
@@ -228,5 +250,31 @@ public final class ApplyWorkflow {
         return failedConditions + "\n" + status + " after " + elapsed + ". Steps: "
                 + result.completed().size() + " completed, " + result.failed().size() + " failed, "
                 + result.skipped().size() + " not started.\nCompleted steps are in the state.";
+    }
+
+    /**
+     * Reports the progress and findings of the preflight checks that run before an apply. Findings have the same wording as
+     * in {@code skep doctor}.
+     */
+    private record PreflightReporter(Reporter reporter) implements HostPreflight.Reporter {
+
+        @Override
+        public void progress(String text) {
+            reporter.display().print(text);
+        }
+
+        @Override
+        public void report(List<Finding> findings) {
+            reporter.diagnostics(
+                    findings.stream().map(PreflightReporter::toDiagnostic).toList(),
+                    Sources.NONE,
+                    HostMessages.forFindings(findings));
+        }
+
+        private static Diagnostic toDiagnostic(Finding finding) {
+            String summary = (finding.host().isEmpty() ? "" : finding.host() + ": ") + finding.message();
+            Diagnostic error = Diagnostic.error(summary, finding.remedy() + ".");
+            return finding.fatal() ? error : error.asWarning();
+        }
     }
 }

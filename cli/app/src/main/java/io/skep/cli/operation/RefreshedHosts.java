@@ -31,9 +31,7 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> observed,
             throws InterruptedException {
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
         hosts.keySet().removeIf(address -> !address.is(Kinds.HOST));
-        State state = session.store()
-                .load()
-                .orElseGet(() -> new State("none", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
+        State state = session.store().load().orElseGet(() -> State.empty("none", topology.name()));
         RefreshResult result = new RefreshOperation(session.operationContext(
                         loaded.resolver(), session.reporter().display()))
                 .run(state, hosts, topology.name(), topology.directives());

@@ -4,6 +4,7 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.report.InterruptHandler;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
+import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.drivers.host.OrphanStateStore;
@@ -52,6 +53,21 @@ public final class SwarmOperationRunner {
         this.session = session;
         this.loaded = loaded;
         this.startTime = session.skep().context().clock().now();
+    }
+
+    /** The body of a command that operates on the hosts in the state. */
+    @FunctionalInterface
+    public interface SwarmOperation {
+        ExitCode run(SwarmOperationRunner runner, Topology topology, State state) throws InterruptedException;
+    }
+
+    /** Runs an operation in a new session and returns the exit code. Fails if the topology has errors or the state is empty. */
+    public static int run(SessionOptions options, SwarmOperation operation) throws Exception {
+        return options.run(session -> session.withTopology((topology, loaded) -> {
+            SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
+            Optional<State> state = runner.loadState();
+            return state.isPresent() ? operation.run(runner, topology, state.get()) : ExitCode.FAILED;
+        }));
     }
 
     /** Returns the time at which the operation started. */

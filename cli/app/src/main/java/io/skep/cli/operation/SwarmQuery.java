@@ -8,7 +8,7 @@ import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import java.util.Locale;
+import io.skep.plans.text.Wording;
 import java.util.Optional;
 
 /**
@@ -53,12 +53,8 @@ public final class SwarmQuery {
                 }
                 return query.run(session, access);
             } catch (RemoteException e) {
-                throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
+                throw new UserError(Wording.sentence(String.valueOf(e.getMessage())), e);
             }
         }));
-    }
-
-    private static String toSentence(String message) {
-        return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1) + ".";
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * Asks the user to confirm an action other than applying a plan.
@@ -33,18 +34,24 @@ public record ConfirmationPrompt(CommandContext context, String text, String exp
      * @throws UserError if standard input has ended; the error suggests that command
      */
     public boolean confirm(String nonInteractiveCommand) {
-        context.out().print(text + "\n  Answer: ");
+        context.out().print(text + "\n");
+        return readAnswer(context)
+                .orElseThrow(() ->
+                        new UserError("Cannot ask for confirmation because no input is available. Nothing was changed. "
+                                + "Run the command in a terminal, or run: " + nonInteractiveCommand))
+                .equals(expectedAnswer);
+    }
+
+    /** Waits for the answer to a question that was just printed. Returns empty if standard input has ended. */
+    public static Optional<String> readAnswer(CommandContext context) {
+        context.out().print("  Answer: ");
         context.out().flush();
         try {
             String answer = new BufferedReader(new InputStreamReader(context.in(), StandardCharsets.UTF_8)).readLine();
             context.out().println();
-            if (answer == null) {
-                throw new UserError("Cannot ask for confirmation because no input is available. Nothing was changed. "
-                        + "Run the command in a terminal, or run: " + nonInteractiveCommand);
-            }
-            return answer.strip().equals(expectedAnswer);
+            return Optional.ofNullable(answer).map(String::strip);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the answer from standard input", e);
+            throw new UncheckedIOException("Cannot read the answer from standard input", e);
         }
     }
 }

@@ -18,7 +18,6 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
@@ -69,7 +68,7 @@ public final class HumanReporter implements Reporter {
         DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
         for (HostMessages.HostGroup<Diagnostic> group : hosts.groupWarnings(diagnostics)) {
             Diagnostic diagnostic = group.first();
-            if (diagnostic.severity() == Severity.ERROR) {
+            if (diagnostic.isError()) {
                 display.close();
                 err.println(renderer.render(diagnostic));
                 err.flush();

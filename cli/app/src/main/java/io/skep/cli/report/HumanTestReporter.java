@@ -8,7 +8,6 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
@@ -108,7 +107,7 @@ public final class HumanTestReporter implements TestReporter {
     }
 
     private void printDiagnostic(Diagnostic diagnostic, Sources sources) {
-        PrintWriter stream = diagnostic.severity() == Severity.ERROR ? err : out;
+        PrintWriter stream = diagnostic.isError() ? err : out;
         stream.println("\n" + new DiagnosticRenderer(sources, style.diagnosticStyle(), 78).render(diagnostic));
         stream.flush();
     }

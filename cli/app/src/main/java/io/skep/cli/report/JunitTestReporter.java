@@ -4,7 +4,6 @@ import io.skep.cli.testrunner.TestReporter;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.testing.TestFile;
@@ -133,7 +132,7 @@ public final class JunitTestReporter implements TestReporter {
         xml.writeAttribute(
                 "message",
                 result.diagnostics().stream()
-                        .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
+                        .filter(Diagnostic::isError)
                         .map(Diagnostic::summary)
                         .findFirst()
                         .orElse(""));

@@ -6,7 +6,6 @@ import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
@@ -44,13 +43,11 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.List;
@@ -438,12 +435,12 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         if (loaded.policies().isEmpty()) {
             return true;
         }
-        Value planJson = JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
+        Value planJson = PlanJson.toValue(plan);
         List<Diagnostic> diagnostics = loaded.policies().stream()
                 .flatMap(policy -> policy.check(planJson).stream())
                 .toList();
         reporter.diagnostics(diagnostics, loaded.sources());
-        policyViolated = diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+        policyViolated = diagnostics.stream().anyMatch(Diagnostic::isError);
         return !policyViolated;
     }
 

@@ -29,7 +29,7 @@ public final class RootCommand extends SkepCommand {
             usageHelp = true,
             scope = picocli.CommandLine.ScopeType.INHERIT,
             description = "Show this help.")
-    private boolean help;
+    boolean help;
 
     /** Null unless picocli has parsed this command. */
     @Spec
@@ -57,9 +57,5 @@ public final class RootCommand extends SkepCommand {
                         .skip(1)
                         .map(picocli.CommandLine::getCommandName)
                         .collect(Collectors.joining(" "));
-    }
-
-    boolean isHelpRequested() {
-        return help;
     }
 }

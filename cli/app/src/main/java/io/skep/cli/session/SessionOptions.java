@@ -3,8 +3,9 @@ package io.skep.cli.session;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.FailurePrinter;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.terminal.Terminal;
+import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.failure.UserError;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -48,16 +49,23 @@ public final class SessionOptions {
     /** Like {@link #run}, but leaves standard output to the action: progress and warnings go to standard error. */
     public int runReportingToStandardError(CommandSession.SessionAction action) throws Exception {
         CommandContext context = skep().context();
-        CommandContext redirected = new CommandContext(
-                context.in(),
-                context.err(),
-                context.err(),
-                context.environment(),
-                _ -> Terminal.NONE,
-                context.clock(),
-                context.components(),
-                context.redactor());
+        CommandContext redirected = context.redirected(context.in(), context.err(), context.err());
         return CommandSession.run(skep(), redirected, planning, output, action);
+    }
+
+    /**
+     * Asks the user to confirm an operation by typing {@code yes}.
+     *
+     * @param commandLine the command that skips the question
+     * @throws UserError if prompts are disabled
+     */
+    public boolean confirm(String question, String commandLine) {
+        if (!output.canPrompt()) {
+            throw new UserError(
+                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
+                            + commandLine);
+        }
+        return ConfirmationPrompt.requiringYes(skep().context(), question).confirm(commandLine);
     }
 
     /** Prints a failure, after a prefix, as if it had ended the command. Returns its exit code. */

@@ -5,7 +5,6 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.report.Signals;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.PrefixingWriter;
-import io.skep.cli.terminal.Terminal;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -70,17 +69,7 @@ final class WorkspaceRuns {
         try (Signals _ = Signals.install(Thread.currentThread()::interrupt);
                 PrintWriter out = new PrintWriter(new PrefixingWriter(context.out(), prefix));
                 PrintWriter err = new PrintWriter(new PrefixingWriter(context.err(), prefix))) {
-            return runIn(
-                    name,
-                    new CommandContext(
-                            InputStream.nullInputStream(),
-                            out,
-                            err,
-                            context.environment(),
-                            _ -> Terminal.NONE,
-                            context.clock(),
-                            context.components(),
-                            context.redactor()));
+            return runIn(name, context.redirected(InputStream.nullInputStream(), out, err));
         }
     }
 

@@ -83,8 +83,7 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("benchmark", "CIS Docker Benchmark " + CisBenchmark.VERSION)
-                .with("hosts", hosts.stream().map(this::hostJson).toList())
-                .map());
+                .withEach("hosts", hosts, this::hostJson));
     }
 
     private JsonWriter.Fields hostJson(HostResult result) {
@@ -95,9 +94,7 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
             for (ControlStatus status : ControlStatus.values()) {
                 host.with(jsonName(status), audit.count(status));
             }
-            host.with(
-                    "items",
-                    visibleEntries(audit).stream().map(AuditView::entryJson).toList());
+            host.withEach("items", visibleEntries(audit), AuditView::entryJson);
         });
         return host.withIf(result.audit().isEmpty(), "why", result.reason());
     }

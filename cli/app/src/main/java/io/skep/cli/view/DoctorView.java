@@ -124,22 +124,17 @@ public record DoctorView(
     public String json(ProblemsView problems) {
         return JsonWriter.toJson(problems.addTo(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
-                .with(
-                        "hosts",
-                        hosts.entrySet().stream().map(DoctorView::hostJson).toList())
-                .with(
-                        "legacy_swarm",
-                        legacyContainers.stream().map(LegacySwarmJson::of).toList())
-                .with(
+                .withEach("hosts", hosts.entrySet(), DoctorView::hostJson)
+                .withEach("legacy_swarm", legacyContainers, LegacySwarmView::json)
+                .withEach(
                         "ports",
-                        probes.stream()
-                                .map(probe -> JsonWriter.object()
-                                        .with("from", probe.from())
-                                        .with("to", probe.to())
-                                        .with("port", probe.port().number())
-                                        .with("protocol", probe.port().protocol())
-                                        .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
-                                .toList())
+                        probes,
+                        probe -> JsonWriter.object()
+                                .with("from", probe.from())
+                                .with("to", probe.to())
+                                .with("port", probe.port().number())
+                                .with("protocol", probe.port().protocol())
+                                .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
                 .with("latency", new LatencyView(latencies).json())));
     }
 

@@ -28,11 +28,7 @@ public final class HistoryJson {
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("workspace", workspace)
-                .with(
-                        "runs",
-                        listing.runs().stream()
-                                .map(run -> runJson(run, failures))
-                                .toList())
+                .withEach("runs", listing.runs(), run -> runJson(run, failures))
                 .with("older_runs", listing.older()));
     }
 
@@ -47,10 +43,8 @@ public final class HistoryJson {
                 .with("job", orNull(origin.job()))
                 .with("version", orNull(origin.version()))
                 .with("started", format(run.started()))
-                .with("ended", run.ended().map(HistoryJson::format).orElse(null))
-                .with(
-                        "changes",
-                        run.changes().stream().map(HistoryJson::changeJson).toList())
+                .with("ended", run.ended().map(HistoryJson::format))
+                .withEach("changes", run.changes(), HistoryJson::changeJson)
                 .with("omitted_changes", run.omittedChanges())
                 .withIf(
                         !failures.isEmpty(),

@@ -4,7 +4,6 @@ import io.skep.cli.health.Problem;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
@@ -77,7 +76,7 @@ public final class HostMessages {
     public List<HostGroup<Diagnostic>> groupWarnings(List<Diagnostic> diagnostics) {
         return group(
                 diagnostics,
-                each -> each.severity() == Severity.ERROR
+                each -> each.isError()
                         ? ""
                         : each.summary() + "\n" + each.detail() + "\n" + each.hint() + each.subject() + each.values());
     }

@@ -79,11 +79,7 @@ record LatencyView(List<HostLatency> latencies) {
                 .map(latency -> JsonWriter.object()
                         .with("from", latency.from())
                         .with("to", latency.to())
-                        .with(
-                                "round_trip_milliseconds",
-                                latency.roundTrip()
-                                        .map(time -> milliseconds(time, 3))
-                                        .orElse(null)))
+                        .with("round_trip_milliseconds", latency.roundTrip().map(time -> milliseconds(time, 3))))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.skep.cli.view;
 
+import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.legacy.LegacyInfo;
@@ -7,7 +8,7 @@ import io.skep.swarm.legacy.LegacyStatus;
 import java.util.List;
 
 /**
- * Renders legacy swarms as tables: the managers and agents, as in docker-machine's SWARM column, and each manager's
+ * Renders legacy swarms as JSON or as tables: the managers and agents, as in docker-machine's SWARM column, and each manager's
  * engine pool.
  */
 public record LegacySwarmView(List<LegacyStatus> containers) {
@@ -48,5 +49,37 @@ public record LegacySwarmView(List<LegacyStatus> containers) {
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
         info.engines().forEach(engine -> engines.addRow(engine.name(), engine.address(), engine.status()));
         return heading + (engines.isEmpty() ? "" : engines.render());
+    }
+
+    /** Returns a container's status as JSON. For a manager, this includes the engine pool that it reports. */
+    static JsonWriter.Fields json(LegacyStatus status) {
+        return JsonWriter.object()
+                .with("host", status.host().toString())
+                .with("container", status.container())
+                .with("role", status.role().keyword())
+                .with("image", status.image())
+                .with("running", status.running())
+                .with("ours", status.managed())
+                .with("discovery", status.discovery())
+                .with("strategy", status.strategy().isEmpty() ? null : status.strategy())
+                .with("advertise", status.advertise())
+                .with("pool", status.info().map(LegacySwarmView::poolJson));
+    }
+
+    private static JsonWriter.Fields poolJson(LegacyInfo info) {
+        JsonWriter.Fields fields =
+                JsonWriter.object().with("answers", info.error().isEmpty());
+        if (!info.error().isEmpty()) {
+            return fields.with("why", info.error());
+        }
+        return fields.with("role", info.role())
+                .with("strategy", info.strategy())
+                .withEach(
+                        "engines",
+                        info.engines(),
+                        engine -> JsonWriter.object()
+                                .with("name", engine.name())
+                                .with("address", engine.address())
+                                .with("status", engine.status()));
     }
 }

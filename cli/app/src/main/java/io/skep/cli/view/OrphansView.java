@@ -4,9 +4,7 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.drivers.host.TaggedHosts;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renders orphaned hosts as a table or as JSON. An orphan is a host that is tagged with the topology's name but is not
@@ -64,24 +62,22 @@ public record OrphansView(
     }
 
     /** Returns the orphans as one JSON document. */
-    public Map<String, @Nullable Object> json() {
+    public JsonWriter.Fields json() {
         return JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
                 .with("topology", topologyName)
-                .with("orphans", orphans.stream().map(OrphansView::hostJson).toList())
+                .withEach("orphans", orphans, OrphansView::hostJson)
                 .with("silent", searchResult.failures())
                 .with("closed", List.copyOf(searchResult.unavailableDrivers()))
-                .with("unread", unreadableWorkspaces)
-                .map();
+                .with("unread", unreadableWorkspaces);
     }
 
-    private static Map<String, @Nullable Object> hostJson(TaggedHosts.TaggedHost host) {
+    private static JsonWriter.Fields hostJson(TaggedHosts.TaggedHost host) {
         return JsonWriter.object()
                 .with("address", host.tagged().tag().address().toString())
                 .with("name", host.tagged().tag().name())
                 .with("driver", host.driver())
                 .with("id", host.tagged().host().id())
-                .with("lineage", host.lineage())
-                .map();
+                .with("lineage", host.lineage());
     }
 }

@@ -59,13 +59,11 @@ public record ProblemsView(List<Problem> problems, Optional<RunningOperation> op
     JsonWriter.Fields addTo(JsonWriter.Fields document) {
         return document.with(
                         "operation",
-                        operation
-                                .map(running -> JsonWriter.object()
-                                        .with("name", running.name())
-                                        .with("who", running.who())
-                                        .with("since", running.since().toString()))
-                                .orElse(null))
-                .with("findings", problems.stream().map(ProblemsView::json).toList());
+                        operation.map(running -> JsonWriter.object()
+                                .with("name", running.name())
+                                .with("who", running.who())
+                                .with("since", running.since().toString())))
+                .withEach("findings", problems, ProblemsView::json);
     }
 
     private static JsonWriter.Fields json(Problem problem) {

@@ -2,9 +2,7 @@ package io.skep.cli.view;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.swarm.service.RebalanceOperation;
-import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Renders the changes that a rebalance would make, as text or as JSON. */
 public record RebalanceView(RebalanceOperation operation) {
@@ -34,19 +32,16 @@ public record RebalanceView(RebalanceOperation operation) {
     }
 
     /** Returns the changes as one JSON object. */
-    public Map<String, @Nullable Object> json() {
+    public JsonWriter.Fields json() {
         return JsonWriter.object()
                 .with("type", "rebalance")
-                .with(
+                .withEach(
                         "services",
-                        operation.uneven().stream()
-                                .map(service -> JsonWriter.object()
-                                        .with("address", service.address().toString())
-                                        .with("update", service.updatePolicy())
-                                        .with("tasks", service.taskCounts())
-                                        .map())
-                                .toList())
-                .with("remarks", operation.notes())
-                .map();
+                        operation.uneven(),
+                        service -> JsonWriter.object()
+                                .with("address", service.address().toString())
+                                .with("update", service.updatePolicy())
+                                .with("tasks", service.taskCounts()))
+                .with("remarks", operation.notes());
     }
 }

@@ -82,44 +82,38 @@ public final class RehearsalView {
                             case INTERRUPTED -> "interrupted";
                             default -> "failed";
                         })
-                .with(
+                .withEach(
                         "steps",
-                        report.steps().stream()
-                                .map(step -> JsonWriter.object()
-                                        .with("address", step.address().toString())
-                                        .with("title", step.title())
-                                        .with("status", step.status()))
-                                .toList())
-                .with(
+                        report.steps(),
+                        step -> JsonWriter.object()
+                                .with("address", step.address().toString())
+                                .with("title", step.title())
+                                .with("status", step.status()))
+                .withEach(
                         "services",
-                        report.services().stream()
-                                .map(counts -> JsonWriter.object()
-                                        .with("name", counts.service())
-                                        .with("before", counts.before().orElse(null))
-                                        .with("lowest", counts.lowest().orElse(null))
-                                        .with("after", counts.after().orElse(null))
-                                        .with("task_error", counts.taskError().orElse(null)))
-                                .toList())
+                        report.services(),
+                        counts -> JsonWriter.object()
+                                .with("name", counts.service())
+                                .with("before", counts.before())
+                                .with("lowest", counts.lowest())
+                                .with("after", counts.after())
+                                .with("task_error", counts.taskError()))
                 .with(
                         "quorum",
                         report.quorum()
                                 .map(quorum -> JsonWriter.object()
                                         .with("lowest_margin", quorum.margin())
                                         .with("up", quorum.up())
-                                        .with("managers", quorum.managers()))
-                                .orElse(null))
-                .with(
+                                        .with("managers", quorum.managers())))
+                .withEach(
                         "failures",
-                        report.failures().stream()
-                                .map(failure -> JsonWriter.object()
-                                        .with("address", failure.address().toString())
-                                        .with("title", failure.title())
-                                        .with("error", failure.error()))
-                                .toList())
+                        report.failures(),
+                        failure -> JsonWriter.object()
+                                .with("address", failure.address().toString())
+                                .with("title", failure.title())
+                                .with("error", failure.error()))
                 .with("not_reproduced", differences)
-                .with(
-                        "not_rehearsed",
-                        report.notRehearsed().stream().map(Address::toString).toList());
+                .with("not_rehearsed", report.notRehearsed());
     }
 
     private static List<String> generalDifferences(RehearsalReport report) {
@@ -131,9 +125,7 @@ public final class RehearsalView {
     }
 
     private static JsonWriter.Fields difference(String text, Collection<Address> addresses) {
-        return JsonWriter.object()
-                .with("description", text)
-                .with("addresses", addresses.stream().map(Address::toString).toList());
+        return JsonWriter.object().with("description", text).with("addresses", addresses);
     }
 
     private static String cell(Optional<Long> count) {

@@ -16,11 +16,8 @@ import io.skep.swarm.service.schedule.ScheduledJob;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.ServiceStatus;
 import io.skep.swarm.status.SwarmStatus;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the JSON document of {@code skep status -json}. {@code format_version} increases with every incompatible
@@ -32,17 +29,14 @@ public final class StatusJson {
     private StatusJson() {}
 
     /** Returns the document for an empty state. */
-    public static Map<String, @Nullable Object> empty() {
-        return JsonWriter.object()
-                .with("format_version", FORMAT_VERSION)
-                .with("resources", List.of())
-                .map();
+    public static JsonWriter.Fields empty() {
+        return JsonWriter.object().with("format_version", FORMAT_VERSION).with("resources", List.of());
     }
 
     /** Returns the document. */
-    public static Map<String, @Nullable Object> of(ClusterReading cluster, ProblemsView problems) {
+    public static JsonWriter.Fields of(ClusterReading cluster, ProblemsView problems) {
         State state = cluster.state();
-        List<Map<String, @Nullable Object>> resources = state.resources().keySet().stream()
+        List<JsonWriter.Fields> resources = state.resources().keySet().stream()
                 .filter(address -> !Kinds.isPassive(address.kind()))
                 .map(address -> resourceJson(address, cluster.observed(address)))
                 .toList();
@@ -51,9 +45,7 @@ public final class StatusJson {
                 .with("topology", state.topology())
                 .with(
                         "expires_at",
-                        formatTime(state.resource(Expiry.ADDRESS)
-                                .flatMap(Expiry::of)
-                                .map(Expiry::expiresAt)))
+                        state.resource(Expiry.ADDRESS).flatMap(Expiry::of).map(Expiry::expiresAt))
                 .with("resources", resources)
                 .with(
                         "unfinished",
@@ -61,29 +53,19 @@ public final class StatusJson {
                                 .filter(resourceState -> resourceState.status() != ResourceStatus.SETTLED)
                                 .map(resourceState -> resourceState.address().toString())
                                 .toList())
-                .with(
-                        "drift",
-                        cluster.refresh().drift().stream()
-                                .map(StatusJson::driftJson)
-                                .toList())
-                .with("swarm", cluster.swarm().map(StatusJson::swarmJson).orElse(null))
-                .with(
-                        "volumes",
-                        cluster.volumes().stream()
-                                .map(volume -> VolumesView.json(volume).map())
-                                .toList())
-                .with(
-                        "legacy_swarm",
-                        cluster.legacy().stream().map(LegacySwarmJson::of).toList())
+                .withEach("drift", cluster.refresh().drift(), StatusJson::driftJson)
+                .with("swarm", cluster.swarm().map(StatusJson::swarmJson))
+                .withEach("volumes", cluster.volumes(), VolumesView::json)
+                .withEach("legacy_swarm", cluster.legacy(), LegacySwarmView::json)
                 .with("problems", problems.lines())
                 .withIf(
                         cluster.swarmError().isPresent(),
                         "error",
                         cluster.swarmError().orElse(""));
-        return problems.addTo(document).map();
+        return problems.addTo(document);
     }
 
-    private static Map<String, @Nullable Object> resourceJson(Address address, Observed observed) {
+    private static JsonWriter.Fields resourceJson(Address address, Observed observed) {
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
         switch (observed) {
             case Observed.Present(var _, Entries outputs) -> {
@@ -99,83 +81,68 @@ public final class StatusJson {
             case Observed.Unreachable(String reason, var _) ->
                 fields.with("state", "silent").with("why", reason);
         }
-        return fields.map();
+        return fields;
     }
 
-    private static Map<String, @Nullable Object> driftJson(Change change) {
+    private static JsonWriter.Fields driftJson(Change change) {
         List<String> paths = change instanceof Change.Update(var _, var _, var _, List<Difference> differences)
                 ? differences.stream().map(Difference::path).toList()
                 : List.of();
         return JsonWriter.object()
                 .with("address", change.address().toString())
                 .with("what", change instanceof Change.Update ? "changed" : "gone")
-                .with("attributes", paths)
-                .map();
+                .with("attributes", paths);
     }
 
-    private static Map<String, @Nullable Object> swarmJson(SwarmStatus swarm) {
+    private static JsonWriter.Fields swarmJson(SwarmStatus swarm) {
         return JsonWriter.object()
                 .with("id", swarm.id())
                 .with("managers", swarm.managerCount())
                 .with("reachable_managers", swarm.reachableManagerCount())
                 .with("managers_that_may_fail", swarm.quorumMargin())
-                .with("authority_ends", formatTime(swarm.caExpiry()))
-                .with("nodes", swarm.nodes().stream().map(StatusJson::nodeJson).toList())
-                .with(
+                .with("authority_ends", swarm.caExpiry())
+                .withEach("nodes", swarm.nodes(), StatusJson::nodeJson)
+                .withEach(
                         "services",
-                        swarm.services().stream()
-                                .map(service -> JsonWriter.object()
-                                        .with("name", service.name())
-                                        .with("ours", service.managed())
-                                        .with("mode", service.mode())
-                                        .with("running", service.running())
-                                        .with("wanted", service.desired())
-                                        .with("update", service.updateState())
-                                        .with("image", service.image())
-                                        .with(
-                                                "recent_failures",
-                                                service.failures().count())
-                                        .with(
-                                                "schedule",
-                                                service.schedule()
-                                                        .map(StatusJson::scheduleJson)
-                                                        .orElse(null))
-                                        .map())
-                                .toList())
-                .with(
+                        swarm.services(),
+                        service -> JsonWriter.object()
+                                .with("name", service.name())
+                                .with("ours", service.managed())
+                                .with("mode", service.mode())
+                                .with("running", service.running())
+                                .with("wanted", service.desired())
+                                .with("update", service.updateState())
+                                .with("image", service.image())
+                                .with("recent_failures", service.failures().count())
+                                .with("schedule", service.schedule().map(StatusJson::scheduleJson)))
+                .withEach(
                         "subnets",
-                        swarm.subnets().stream()
-                                .map(usage -> JsonWriter.object()
-                                        .with("network", usage.network())
-                                        .with("subnet", usage.subnet())
-                                        .with("used", usage.used())
-                                        .with("capacity", usage.capacity())
-                                        .map())
-                                .toList())
-                .map();
+                        swarm.subnets(),
+                        usage -> JsonWriter.object()
+                                .with("network", usage.network())
+                                .with("subnet", usage.subnet())
+                                .with("used", usage.used())
+                                .with("capacity", usage.capacity()));
     }
 
-    private static Map<String, @Nullable Object> scheduleJson(ServiceStatus.Schedule schedule) {
+    private static JsonWriter.Fields scheduleJson(ServiceStatus.Schedule schedule) {
         ScheduledJob job = schedule.job();
         return JsonWriter.object()
                 .with("cron", job.schedule().text())
                 .with("time_zone", job.schedule().zone().getId())
-                .with("running_since", formatTime(job.running()))
-                .with("last_run", formatTime(job.last().map(ScheduledJob.Result::time)))
-                .with(
-                        "last_result",
-                        job.last().map(ScheduledJob.Result::keyword).orElse(null))
+                .with("running_since", job.running())
+                .with("last_run", job.last().map(ScheduledJob.Result::time))
+                .with("last_result", job.last().map(ScheduledJob.Result::keyword))
                 .with("last_error", job.last().map(ScheduledJob.Result::error).orElse(""))
-                .with("next_run", formatTime(schedule.next()))
-                .with("missed_run", formatTime(schedule.missed()))
-                .map();
+                .with("next_run", schedule.next())
+                .with("missed_run", schedule.missed());
     }
 
-    private static Map<String, @Nullable Object> nodeJson(NodeStatus node) {
+    private static JsonWriter.Fields nodeJson(NodeStatus node) {
         return JsonWriter.object()
                 .with("id", node.id())
                 .with("hostname", node.hostname())
-                .with("host", node.host().map(Address::toString).orElse(null))
+                .with("host", node.host())
                 .with("role", node.manager() ? "manager" : "worker")
                 .with("leader", node.leader())
                 .with("reachable", node.reachable())
@@ -184,11 +151,6 @@ public final class StatusJson {
                 .with("engine", node.engineVersion())
                 .with("address", node.address())
                 .with("trouble", node.error())
-                .with("certificate_ends", formatTime(node.certificateExpiry()))
-                .map();
-    }
-
-    private static @Nullable String formatTime(Optional<Instant> time) {
-        return time.map(Instant::toString).orElse(null);
+                .with("certificate_ends", node.certificateExpiry());
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.cli.view;
 
 import io.skep.cli.terminal.DurationFormat;
+import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.swarm.task.TaskInfo;
@@ -9,14 +10,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Renders tasks as a table.
+ * Renders tasks as a table or as JSON.
  *
  * @param now the time against which task ages are measured
  */
 public record TasksView(Instant now) {
 
     /** Returns the table, without a trailing newline. */
-    public String render(List<TaskInfo> tasks) {
+    public String text(List<TaskInfo> tasks) {
         if (tasks.isEmpty()) {
             return "No matching tasks found.";
         }
@@ -42,5 +43,27 @@ public record TasksView(Instant now) {
     private static String withoutDigest(String image) {
         int digestIndex = image.indexOf("@sha256:");
         return digestIndex < 0 ? image : image.substring(0, digestIndex);
+    }
+
+    /** Returns the JSON document. Its {@code format_version} increases with every incompatible change. */
+    public String json(List<TaskInfo> tasks) {
+        return JsonWriter.toJson(
+                JsonWriter.object().with("format_version", "1.0").withEach("tasks", tasks, TasksView::taskJson));
+    }
+
+    private static JsonWriter.Fields taskJson(TaskInfo task) {
+        return JsonWriter.object()
+                .with("id", task.id())
+                .with("name", task.name())
+                .with("service", task.service())
+                .withIf(task.slot() > 0, "slot", task.slot())
+                .with("node", task.node())
+                .with("host", task.host())
+                .with("state", task.state())
+                .with("desired_state", task.desiredState())
+                .with("since", task.since())
+                .with("error", task.error())
+                .with("image", task.image())
+                .with("container", task.containerId());
     }
 }

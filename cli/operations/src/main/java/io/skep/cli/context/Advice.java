@@ -4,7 +4,6 @@ import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -38,9 +37,7 @@ public final class Advice {
 
     /** Records the errors among the diagnostics. */
     public void addErrors(List<Diagnostic> diagnostics) {
-        diagnostics.stream()
-                .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
-                .forEach(error -> add(NextStep.of(error)));
+        diagnostics.stream().filter(Diagnostic::isError).forEach(error -> add(NextStep.of(error)));
     }
 
     /** Returns the steps so far. After a failure of plan, apply, destroy or a swarm command, there is at least one. */

@@ -7,6 +7,9 @@ import io.skep.cli.terminal.RedactingWriter;
 import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.core.runtime.Redactor;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
+import io.skep.plans.hcl.diagnostic.Sources;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -63,6 +66,11 @@ public record CommandContext(
         return withWriters(EscapingWriter.unredacted(out), EscapingWriter.unredacted(err));
     }
 
+    /** Returns a copy with other streams, which are not a terminal. */
+    public CommandContext redirected(InputStream newIn, PrintWriter newOut, PrintWriter newErr) {
+        return new CommandContext(newIn, newOut, newErr, environment, _ -> Terminal.NONE, clock, components, redactor);
+    }
+
     private CommandContext withWriters(PrintWriter newOut, PrintWriter newErr) {
         return new CommandContext(in, newOut, newErr, environment, terminal, clock, components, redactor);
     }
@@ -74,5 +82,12 @@ public record CommandContext(
     public PrintWriter dataOut() {
         PrintWriter unredacted = EscapingWriter.unredacted(out);
         return terminal.apply(false).interactiveOutput() ? unredacted : EscapingWriter.unescaped(unredacted);
+    }
+
+    /** Prints errors and warnings on standard error, for a command that has no reporter. */
+    public void printDiagnostics(Iterable<Diagnostic> diagnostics, Sources sources, boolean noColor) {
+        DiagnosticRenderer renderer =
+                new DiagnosticRenderer(sources, terminal.apply(noColor).style().diagnosticStyle(), 78);
+        diagnostics.forEach(diagnostic -> err.println(renderer.render(diagnostic)));
     }
 }

@@ -20,15 +20,13 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +38,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result of reading a topology, including its diagnostics.
@@ -158,7 +155,7 @@ public record LoadedTopology(
         if (topology.isEmpty()) {
             return problems;
         }
-        State emptyState = new State("", 0, topology.get().name(), new TreeMap<>(), new TreeMap<>());
+        State emptyState = State.empty("", topology.get().name());
         List<Diagnostic> all = new ArrayList<>(problems);
         new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
                 .plan(topology.get(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
@@ -215,15 +212,8 @@ public record LoadedTopology(
 
     /** Returns the variable files that are loaded automatically. */
     private static List<VariableInput> variableFiles(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return TopologyFiles.selectVariableFiles(files.toList()).stream()
-                    .<VariableInput>map(VariableInput.VarFile::new)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the directory " + directory, e);
-        }
+        return TopologyFiles.selectVariableFiles(LocalDirectory.list(directory)).stream()
+                .<VariableInput>map(VariableInput.VarFile::new)
+                .toList();
     }
 }

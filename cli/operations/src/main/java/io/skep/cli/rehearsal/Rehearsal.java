@@ -26,7 +26,6 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
@@ -218,7 +217,7 @@ public final class Rehearsal {
                 .orElseThrow(() -> notRehearsed(
                         "The plan for the copy has errors",
                         result.diagnostics().list().stream()
-                                .filter(problem -> problem.severity() == Severity.ERROR)
+                                .filter(Diagnostic::isError)
                                 .map(problem -> problem.summary() + ": " + problem.detail())));
     }
 
@@ -258,7 +257,7 @@ public final class Rehearsal {
 
     private void preflight(Plan plan, ReadContext context) throws InterruptedException {
         List<Diagnostic> errors = SwarmPreflight.check(plan, context).stream()
-                .filter(problem -> problem.severity() == Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .toList();
         if (!errors.isEmpty()) {
             reporter.diagnostics(errors, Sources.NONE);

@@ -32,10 +32,6 @@ final class SimulatedHost {
         return machine;
     }
 
-    String name() {
-        return machine.tag().name();
-    }
-
     SimulatedComputer computer() {
         return computer;
     }

@@ -1,7 +1,6 @@
 package io.skep.cli.terminal;
 
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,7 +14,7 @@ public final class EscapingWriter extends PrintWriter {
 
     /** Wraps a writer. {@code colored} is called only when a color code is written. */
     public EscapingWriter(PrintWriter target, BooleanSupplier colored) {
-        super(new EscapingFilter(target, colored), true);
+        super(new TransformingWriter(target, text -> ControlCharacters.escape(text, colored)), true);
         this.target = target;
         this.colored = colored;
     }
@@ -35,30 +34,5 @@ public final class EscapingWriter extends PrintWriter {
     @Override
     public boolean checkError() {
         return target.checkError();
-    }
-
-    private static final class EscapingFilter extends Writer {
-        private final PrintWriter target;
-        private final BooleanSupplier colored;
-
-        EscapingFilter(PrintWriter target, BooleanSupplier colored) {
-            this.target = target;
-            this.colored = colored;
-        }
-
-        @Override
-        public void write(char[] characters, int offset, int length) {
-            target.write(ControlCharacters.escape(new String(characters, offset, length), colored));
-        }
-
-        @Override
-        public void flush() {
-            target.flush();
-        }
-
-        @Override
-        public void close() {
-            target.close();
-        }
     }
 }

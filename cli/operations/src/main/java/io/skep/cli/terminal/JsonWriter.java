@@ -1,17 +1,22 @@
 package io.skep.cli.terminal;
 
+import io.skep.plans.resource.Address;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Serializes maps, lists, strings, numbers, booleans and null as one line of JSON. Fields keep their insertion order.
+ * Serializes maps, collections, strings, numbers, booleans and null as one line of JSON. Addresses and instants become
+ * strings, and an empty optional becomes null. Fields keep their insertion order.
  */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -26,10 +31,15 @@ public final class JsonWriter {
     /** A mutable JSON object that is built one field at a time. */
     public record Fields(Map<String, @Nullable Object> map) {
 
-        /** Adds a field. The value must be a Fields, Map, List, String, number, Boolean or null. */
+        /** Adds a field. The value must be a Fields or something that {@link JsonWriter} serializes. */
         public Fields with(String name, @Nullable Object value) {
             map.put(name, value);
             return this;
+        }
+
+        /** Adds an array with the JSON form of each item. */
+        public <T> Fields withEach(String name, Collection<T> items, Function<T, ?> toJson) {
+            return with(name, items.stream().map(toJson).toList());
         }
 
         /** Adds a field if the condition is true. */
@@ -59,11 +69,13 @@ public final class JsonWriter {
                 });
                 generator.writeEndObject();
             }
-            case List<?> list -> {
+            case Collection<?> list -> {
                 generator.writeStartArray();
                 list.forEach(element -> write(generator, element));
                 generator.writeEndArray();
             }
+            case Optional<?> optional -> write(generator, optional.orElse(null));
+            case Address _, Instant _ -> generator.writeString(value.toString());
             case String text -> generator.writeString(text);
             case Boolean bool -> generator.writeBoolean(bool);
             case Integer number -> generator.writeNumber(number);

@@ -2,7 +2,6 @@ package io.skep.cli.terminal;
 
 import io.skep.plans.core.runtime.Redactor;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ public final class RedactingWriter extends PrintWriter {
     private final PrintWriter target;
 
     public RedactingWriter(PrintWriter target, Redactor redactor) {
-        super(new RedactingFilter(target, redactor), true);
+        super(new TransformingWriter(target, text -> redact(text, redactor)), true);
         this.target = target;
     }
 
@@ -73,31 +72,6 @@ public final class RedactingWriter extends PrintWriter {
             return ControlCharacters.escape(JsonWriter.toJson(redactor.redactOwn(parser.getString())));
         } catch (JacksonException notJson) {
             return redacted;
-        }
-    }
-
-    private static final class RedactingFilter extends Writer {
-        private final PrintWriter target;
-        private final Redactor redactor;
-
-        RedactingFilter(PrintWriter target, Redactor redactor) {
-            this.target = target;
-            this.redactor = redactor;
-        }
-
-        @Override
-        public void write(char[] characters, int offset, int length) {
-            target.write(redact(new String(characters, offset, length), redactor));
-        }
-
-        @Override
-        public void flush() {
-            target.flush();
-        }
-
-        @Override
-        public void close() {
-            target.close();
         }
     }
 }

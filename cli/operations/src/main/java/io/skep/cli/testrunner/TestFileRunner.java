@@ -13,13 +13,14 @@ import io.skep.plans.testing.TestStatus;
 import io.skep.plans.testing.TestTotals;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Executes the runs of one test file in a shared sandbox, and then destroys the resources that they created. */
-final class TestFileRunner {
+public final class TestFileRunner {
 
     private final SkepCommand skep;
     private final List<VariableInput> cliVariables;
@@ -31,7 +32,7 @@ final class TestFileRunner {
     private Optional<LoadedTopology> lastTopology = Optional.empty();
     private TestTotals totals = TestTotals.NONE;
 
-    TestFileRunner(
+    private TestFileRunner(
             SkepCommand skep,
             List<VariableInput> cliVariables,
             TestReporter reporter,
@@ -46,11 +47,36 @@ final class TestFileRunner {
         this.sandbox = sandbox;
     }
 
-    TestTotals totals() {
+    /**
+     * Runs test files one after another, each in its own sandbox, and returns the totals.
+     *
+     * @param cliVariables variable values from the command line; values in a test file override them
+     * @param planValue returns a plan as assertions and policies see it
+     */
+    public static TestTotals runAll(
+            Collection<TestFile> files,
+            SkepCommand skep,
+            List<VariableInput> cliVariables,
+            TestReporter reporter,
+            Function<Plan, Value> planValue)
+            throws InterruptedException {
+        reporter.started(files);
+        TestTotals totals = TestTotals.NONE;
+        for (TestFile file : files) {
+            reporter.started(file);
+            try (TestSandbox sandbox =
+                    new TestSandbox(file.name(), skep.context().components().get(), skep.providers())) {
+                TestFileRunner runner = new TestFileRunner(skep, cliVariables, reporter, planValue, file, sandbox);
+                runner.run();
+                totals = totals.plus(runner.totals);
+                reporter.finished(file, runner.totals.status());
+            }
+        }
+        reporter.finished(totals);
         return totals;
     }
 
-    void run() throws InterruptedException {
+    private void run() throws InterruptedException {
         for (TestRun run : file.runs()) {
             // Skip the runs after an error, because they would fail as a consequence of it.
             TestRunResult result = totals.status() == TestStatus.ERROR ? TestRunResult.skipped(run) : execute(run);

@@ -10,7 +10,6 @@ import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.plan.CheckResults;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.PlanResult;
@@ -21,7 +20,6 @@ import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hcl.syntax.Documents;
 import io.skep.plans.resource.Address;
@@ -202,7 +200,7 @@ final class TestRunExecutor {
                 new PlanOperation(context).run(desired, run.options(), refresh -> observed = refresh.observed());
         List<Diagnostic> checkFailures = planResult.plan().stream()
                 .flatMap(createdPlan -> createdPlan.metadata().checks().stream())
-                .flatMap(check -> CheckResults.failures(check).stream())
+                .flatMap(check -> check.failures().stream())
                 .toList();
         for (Diagnostic problem : planResult.diagnostics()) {
             Optional<Address> failedResource = planResult.failedConditions().entrySet().stream()
@@ -227,7 +225,7 @@ final class TestRunExecutor {
         boolean passed = true;
         for (Policy policy : policies) {
             List<Diagnostic> violations = policy.check(checked);
-            passed &= violations.stream().noneMatch(violation -> violation.severity() == Severity.ERROR);
+            passed &= violations.stream().noneMatch(Diagnostic::isError);
             if (!violations.isEmpty() && !evaluation.acceptIfExpected("policy." + policy.name())) {
                 violations.forEach(evaluation::report);
             }
@@ -252,7 +250,7 @@ final class TestRunExecutor {
                 : TestSnapshot.fromPlan(desired, loaded.resolver(), sandbox.state(), createdPlan, observed);
         if (run.options().mode() != PlanOptions.Mode.DESTROY) {
             for (Check check : snapshot.checks()) {
-                List<Diagnostic> failures = CheckResults.failures(check);
+                List<Diagnostic> failures = check.failures();
                 if (!failures.isEmpty() && !evaluation.acceptIfExpected("check." + check.name())) {
                     failures.forEach(evaluation::fail);
                 }

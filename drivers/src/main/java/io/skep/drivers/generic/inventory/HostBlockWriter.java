@@ -2,9 +2,9 @@ package io.skep.drivers.generic.inventory;
 
 import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.value.ValuePrinter;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * Generates {@code host} blocks for existing machines that share the same SSH settings. Has no side effects.
@@ -16,24 +16,12 @@ import java.util.Optional;
  */
 public record HostBlockWriter(String user, Optional<String> key, int port, Optional<String> knownHosts) {
 
-    private static final int DEFAULT_SSH_PORT = 22;
-
     /** Returns the formatted content of the file, given the address of each host by label. */
     public String render(Map<String, String> addresses) {
-        StringBuilder text = new StringBuilder();
+        StringJoiner text = new StringJoiner("\n");
         addresses.forEach((name, address) -> {
-            text.append(text.isEmpty() ? "" : "\n")
-                    .append("host ")
-                    .append(ValuePrinter.quote(name))
-                    .append(" {\ndriver \"generic\" {\n");
-            appendAttribute(text, "address", ValuePrinter.quote(address));
-            appendAttribute(text, "user", ValuePrinter.quote(user));
-            key.ifPresent(file -> appendAttribute(text, "key", ValuePrinter.quote(file)));
-            if (port != DEFAULT_SSH_PORT) {
-                appendAttribute(text, "port", Integer.toString(port));
-            }
-            knownHosts.ifPresent(file -> appendAttribute(text, "known_hosts", ValuePrinter.quote(file)));
-            text.append("}\n}\n");
+            InventoryHost machine = new InventoryHost(name, address, Optional.of(user), key, port, knownHosts);
+            text.add("host " + ValuePrinter.quote(name) + " {\n" + machine.driverBlock() + "}\n");
         });
         return GeneratedFiles.format("hosts.hcl", text.toString());
     }
@@ -42,17 +30,13 @@ public record HostBlockWriter(String user, Optional<String> key, int port, Optio
     public static String uniqueLabel(String hostname, Map<String, String> taken) {
         String sanitized = hostname.replaceAll("[^A-Za-z0-9_-]", "-");
         String label = ValuePrinter.isIdentifier(sanitized) ? sanitized : "host-" + sanitized;
-        Map<String, String> used = new LinkedHashMap<>(taken);
+
         int suffix = 2;
         String candidate = label;
-        while (used.containsKey(candidate)) {
+        while (taken.containsKey(candidate)) {
             candidate = label + "-" + suffix;
             suffix++;
         }
         return candidate;
-    }
-
-    private static void appendAttribute(StringBuilder text, String name, String value) {
-        text.append(name).append(" = ").append(value).append('\n');
     }
 }

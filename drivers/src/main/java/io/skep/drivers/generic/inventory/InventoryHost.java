@@ -1,6 +1,7 @@
 package io.skep.drivers.generic.inventory;
 
 import io.skep.drivers.generic.sshconfig.SshDestination;
+import io.skep.plans.text.value.ValuePrinter;
 import java.util.Optional;
 
 /**
@@ -34,7 +35,7 @@ public record InventoryHost(
                 Optional.empty());
     }
 
-    public boolean hasDefaultPort() {
+    private boolean hasDefaultPort() {
         return port == DEFAULT_PORT;
     }
 
@@ -44,5 +45,16 @@ public record InventoryHost(
     public String keyscanCommand() {
         return "ssh-keyscan " + (hasDefaultPort() ? "" : "-p " + port + " ") + address + " >> "
                 + knownHosts.orElse("~/.ssh/known_hosts");
+    }
+
+    /** Returns the unformatted {@code driver "generic"} block that reaches this machine. */
+    public String driverBlock() {
+        return "driver \"generic\" {\n" + attribute("address", Optional.of(address)) + attribute("user", user)
+                + attribute("key", key) + (hasDefaultPort() ? "" : "port = " + port + "\n")
+                + attribute("known_hosts", knownHosts) + "}\n";
+    }
+
+    private static String attribute(String name, Optional<String> value) {
+        return value.map(text -> name + " = " + ValuePrinter.quote(text) + "\n").orElse("");
     }
 }

@@ -1,9 +1,9 @@
 package io.skep.drivers.generic.sshconfig;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Reads an OpenSSH configuration for one host, from top to bottom. For each keyword the first applicable line wins,
@@ -229,16 +228,9 @@ final class SshConfigReader {
             Path child = directory.resolve(segment);
             return Files.exists(child) ? List.of(child) : List.of();
         }
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> children = Files.list(directory)) {
-            return children.filter(entry -> matchesName(segment, String.valueOf(entry.getFileName())))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the directory " + directory, e);
-        }
+        return LocalDirectory.list(directory).stream()
+                .filter(entry -> matchesName(segment, String.valueOf(entry.getFileName())))
+                .toList();
     }
 
     private static boolean matchesName(String pattern, String name) {

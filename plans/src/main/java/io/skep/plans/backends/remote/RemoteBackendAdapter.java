@@ -1,6 +1,7 @@
 package io.skep.plans.backends.remote;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.failure.NextStep;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -303,10 +303,11 @@ public final class RemoteBackendAdapter implements Backend {
         try {
             return runUninterruptibly(() -> retry(request));
         } catch (RemoteBackend.BusyException busy) {
-            throw new StateLockedException(reason(busy), busy.nextSteps().toArray(NextStep[]::new));
+            throw new StateLockedException(
+                    FailureMessage.of(busy), busy.nextSteps().toArray(NextStep[]::new));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot reach the state in " + location() + ": " + reason(e) + ". Tried "
+                    "Cannot reach the state in " + location() + ": " + FailureMessage.of(e) + ". Tried "
                             + RETRY_POLICY.maxAttempts() + " times.",
                     e);
         }
@@ -339,7 +340,7 @@ public final class RemoteBackendAdapter implements Backend {
         Duration wait = throttled.requestedWait();
         if (wait.compareTo(waitLeft) > 0) {
             throw new UncheckedIOException(
-                    "Cannot reach the state in " + location() + ": " + reason(throttled)
+                    "Cannot reach the state in " + location() + ": " + FailureMessage.of(throttled)
                             + ". The server asks for a wait of " + wait.toSeconds()
                             + "s. Run the command again after that.",
                     throttled);
@@ -350,10 +351,6 @@ public final class RemoteBackendAdapter implements Backend {
                 + ", as its server asks");
         clock.pause(wait);
         return waitLeft.minus(wait);
-    }
-
-    private static String reason(IOException e) {
-        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 
     @FunctionalInterface

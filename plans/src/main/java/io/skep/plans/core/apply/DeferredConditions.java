@@ -2,7 +2,6 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.model.Condition;
-import io.skep.plans.core.plan.CheckResults;
 import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.failure.UserError;
@@ -71,7 +70,7 @@ final class DeferredConditions {
                 .map(check -> new Check(
                         check.name(),
                         check.asserts().stream().map(this::resolveKnown).toList()))
-                .flatMap(check -> CheckResults.failures(check).stream())
+                .flatMap(check -> check.failures().stream())
                 .toList();
     }
 

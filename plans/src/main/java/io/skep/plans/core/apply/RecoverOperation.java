@@ -98,7 +98,7 @@ public final class RecoverOperation {
     }
 
     private static State emptyState(Topology topology, String lineage) {
-        return new State(lineage, 0, topology.name(), new TreeMap<>(), new TreeMap<>());
+        return State.empty(lineage, topology.name());
     }
 
     private static String inferLineage(List<OwnedResource> listed) {

@@ -26,7 +26,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -245,7 +244,7 @@ final class StepRunner {
                 .orElse(0L);
         String stepType = view.context().types().nameOf(planned.step()).orElse("note");
         String identity = pendingSerial + "\n" + view.ownership().lineage() + "\n" + json.toJson(planned.step());
-        String digest = Sha256.hex(identity.getBytes(StandardCharsets.UTF_8)).substring(0, ID_LENGTH);
+        String digest = Sha256.hex(identity).substring(0, ID_LENGTH);
         return stepType + "-" + digest;
     }
 

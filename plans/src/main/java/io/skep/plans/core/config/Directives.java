@@ -2,6 +2,7 @@ package io.skep.plans.core.config;
 
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.Collections;
 import java.util.List;
@@ -77,6 +78,15 @@ public record Directives(
     public record Check(String name, List<Condition> asserts) {
         public Check {
             asserts = List.copyOf(asserts);
+        }
+
+        /** Returns a warning for each failed assertion. */
+        public List<Diagnostic> failures() {
+            return asserts.stream()
+                    .filter(assertion -> assertion.verdict() == Condition.Verdict.FAILS)
+                    .map(failed -> Diagnostic.warning(
+                            "Check failed", "check." + name + " (" + failed.location() + "): " + failed.messageText()))
+                    .toList();
         }
     }
 

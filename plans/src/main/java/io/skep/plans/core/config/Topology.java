@@ -4,6 +4,7 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.SortedMap;
 
@@ -68,5 +69,11 @@ public record Topology(
         input.append(category + " " + name + " " + text.length() + "\n")
                 .append(text)
                 .append('\n');
+    }
+
+    /** Returns the spec of a resource, which is empty if the topology does not declare it. */
+    public Entries spec(Address address) {
+        Resource resource = resources.get(address);
+        return resource == null ? Entries.NONE : resource.spec();
     }
 }

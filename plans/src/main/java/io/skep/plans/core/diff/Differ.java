@@ -149,7 +149,7 @@ public final class Differ {
         boolean expectsMap =
                 values.desired instanceof Entries || (isAbsent(values.desired) && values.stored instanceof Entries);
         boolean maskedWithItsBlock = values.desired instanceof Entries
-                && !SecretMasking.isSecret(values.stored)
+                && !OpaqueValues.isSecret(values.stored)
                 && Values.revealed(values.observed) instanceof Entries;
         if (expectsMap && (maskedWithItsBlock || values.observed instanceof Entries || isAbsent(values.observed))) {
             diffMap(path, type, values, forcesReplacement, differences);
@@ -172,7 +172,7 @@ public final class Differ {
     private boolean isSensitiveMapWithForeignKeys(Type type, ComparedValues values) {
         return type instanceof Type.MapOf(var _, boolean shared)
                 && shared
-                && (SecretMasking.isSecret(values.desired) || SecretMasking.isSecret(values.stored))
+                && (OpaqueValues.isSecret(values.desired) || OpaqueValues.isSecret(values.stored))
                 && !OpaqueValues.isUnknown(values.desired)
                 && !asEntries(Values.revealed(values.desired))
                         .entries()

@@ -60,7 +60,7 @@ public final class IgnoreChanges {
         Entries sent = Entries.NONE;
         for (List<String> path : ignoredPaths(lifecycle, spec, Entries.NONE)) {
             String key = keyOf(path.getFirst());
-            if (SecretMasking.containsSecret(spec.get(key))
+            if (OpaqueValues.containsSecret(spec.get(key))
                     && !diffing.keptBySteps().contains(key)
                     && !diffing.leavesIgnored(path, spec)) {
                 sent = sent.with(key, unmask.apply(spec.get(key)));
@@ -181,8 +181,7 @@ public final class IgnoreChanges {
         String key = keyOf(path.getFirst());
         if (path.size() == 1) {
             Value storedValue = stored.get(key);
-            boolean secret =
-                    SecretMasking.containsSecret(storedValue) || SecretMasking.containsSecret(desired.get(key));
+            boolean secret = OpaqueValues.containsSecret(storedValue) || OpaqueValues.containsSecret(desired.get(key));
             boolean markedLater =
                     secret && OpaqueValues.reveal(desired.get(key)).equals(storedValue);
             if (secret && differ.differ(desired.get(key), storedValue)) {
@@ -191,7 +190,7 @@ public final class IgnoreChanges {
             Value result = markedLater ? desired.get(key) : secret ? storedValue : observed.get(key);
             return desired.with(key, result);
         }
-        if (SecretMasking.isSecret(desired.get(key))) {
+        if (OpaqueValues.isSecret(desired.get(key))) {
             // A map that is sensitive as a whole has no parts, and is compared as a whole.
             return desired;
         }

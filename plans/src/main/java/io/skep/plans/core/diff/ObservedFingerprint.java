@@ -6,12 +6,11 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
-import java.nio.charset.StandardCharsets;
 
 /** Computes a hash that shows whether two refreshes observed the same state. */
 public final class ObservedFingerprint {
 
-    private static final String ABSENT = hash("absent"); // precomputed: every resource of a first plan is absent
+    private static final String ABSENT = Sha256.hex("absent"); // precomputed: every resource of a first plan is absent
 
     private ObservedFingerprint() {}
 
@@ -23,17 +22,14 @@ public final class ObservedFingerprint {
     public static String of(Observed observed, SecretDigest digests) {
         return switch (observed) {
             case Observed.Present(var _, var outputs)
-            when outputs.get(Deciding.OBJECT) instanceof Value.Masked object -> hash("object\n" + object.digest());
+            when outputs.get(Deciding.OBJECT) instanceof Value.Masked object ->
+                Sha256.hex("object\n" + object.digest());
             case Observed.Present(var values, var outputs) ->
-                hash("present\n" + CanonicalText.withMaskedSecrets(values, digests) + "\n"
+                Sha256.hex("present\n" + CanonicalText.withMaskedSecrets(values, digests) + "\n"
                         + CanonicalText.withMaskedSecrets(outputs, digests));
-            case Observed.Absent(String leftovers) -> leftovers.isEmpty() ? ABSENT : hash("absent\n" + leftovers);
-            case Observed.Unreachable _ -> hash("unreachable");
-            case Observed.Foreign _ -> hash("foreign");
+            case Observed.Absent(String leftovers) -> leftovers.isEmpty() ? ABSENT : Sha256.hex("absent\n" + leftovers);
+            case Observed.Unreachable _ -> Sha256.hex("unreachable");
+            case Observed.Foreign _ -> Sha256.hex("foreign");
         };
-    }
-
-    private static String hash(String text) {
-        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,10 +3,7 @@ package io.skep.plans.core.diff;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
-import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -24,7 +21,7 @@ public final class SecretMasking {
      * Returns the observed values with every part that is secret in {@code desired} or {@code stored} marked as secret.
      */
     public static Entries mask(Entries observed, Entries desired, Entries stored) {
-        if (!containsSecret(desired) && !containsSecret(stored)) {
+        if (!OpaqueValues.containsSecret(desired) && !OpaqueValues.containsSecret(stored)) {
             return observed;
         }
         TreeMap<String, Value> masked = new TreeMap<>();
@@ -38,37 +35,18 @@ public final class SecretMasking {
     static Value mask(Value observed, Value desired, Value stored) {
         if (Differ.isAbsent(observed)) {
             return observed;
-        } else if (observed instanceof Entries entries && !isSecret(desired) && !isSecret(stored)) {
+        } else if (observed instanceof Entries entries
+                && !OpaqueValues.isSecret(desired)
+                && !OpaqueValues.isSecret(stored)) {
             return mask(entries, Differ.asEntries(desired), Differ.asEntries(stored));
         }
-        return containsSecret(desired) || containsSecret(stored) ? asSecret(observed) : observed;
-    }
-
-    /** Returns whether a value is or contains a secret. */
-    static boolean containsSecret(Value value) {
-        return switch (value) {
-            case Secret _, Masked _ -> true;
-            case Items(var items) -> anyContainsSecret(items);
-            case Entries(var entries) -> anyContainsSecret(entries.values());
-            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Value.Later _ -> false;
-        };
-    }
-
-    private static boolean anyContainsSecret(Collection<Value> values) {
-        for (Value value : values) {
-            if (containsSecret(value)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    static boolean isSecret(Value value) {
-        return value instanceof Secret || value instanceof Masked;
+        return OpaqueValues.containsSecret(desired) || OpaqueValues.containsSecret(stored)
+                ? asSecret(observed)
+                : observed;
     }
 
     private static Value asSecret(Value observed) {
-        return isSecret(observed) ? observed : new Secret(observed, OBSERVED_SOURCE);
+        return OpaqueValues.isSecret(observed) ? observed : new Secret(observed, OBSERVED_SOURCE);
     }
 
     /** Marks the parts of a stored value that are in clear where the desired value, which may be only a digest, is secret. */
@@ -78,7 +56,7 @@ public final class SecretMasking {
             marked.replaceAll((key, value) -> markExposed(value, others.get(key)));
             return new Entries(marked);
         }
-        return containsSecret(desired)
+        return OpaqueValues.containsSecret(desired)
                         && !OpaqueValues.texts(desired)
                                 .toList()
                                 .containsAll(OpaqueValues.texts(stored).toList())

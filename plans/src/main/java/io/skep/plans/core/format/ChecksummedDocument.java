@@ -95,6 +95,6 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
 
     private String checksum(int format, String body) {
         String input = format > 1 ? "{\"format_version\":" + format + ",\"" + contentKey + "\":" + body + "}" : body;
-        return "sha256:" + Sha256.hex(input.getBytes(StandardCharsets.UTF_8));
+        return "sha256:" + Sha256.hex(input);
     }
 }

@@ -50,7 +50,7 @@ public final class SecretDigest {
     }
 
     private String deriveCached(String content) {
-        String key = Sha256.hex((lineage + "\n" + content).getBytes(StandardCharsets.UTF_8));
+        String key = Sha256.hex(lineage + "\n" + content);
         return CACHE.computeIfAbsent(key, _ -> derive(content));
     }
 

@@ -86,8 +86,8 @@ public record KeyDirectory(Path path) {
                 write(name, content);
             } else if (!localContent.equals(content) && (locked || !synced.contains(version(bundle, name, content)))) {
                 if (!synced.contains(version(bundle, name, localContent))) {
-                    String copy =
-                            "replaced-keys/" + name + "." + digest(localContent).substring(0, 8);
+                    String copy = "replaced-keys/" + name + "."
+                            + Sha256.hex(localContent).substring(0, 8);
                     write(copy, localContent);
                     warnings.add(path.resolve(name) + " differed from the one stored with the state and was replaced."
                             + " The previous file is " + path.resolve(copy) + ".");
@@ -105,11 +105,7 @@ public record KeyDirectory(Path path) {
     }
 
     private static String version(KeyBundle bundle, String name, String content) {
-        return digest(bundle.lineage() + "\n" + name + "\n" + content);
-    }
-
-    private static String digest(String text) {
-        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+        return Sha256.hex(bundle.lineage() + "\n" + name + "\n" + content);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,11 +23,42 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PlanFile {
     private static final List<FormatMigration> MIGRATIONS =
-            List.of(new PlanMigrationV1(), new PlanMigrationV2(), PlanFile::addSelection);
+            List.of(PlanFile::addMetadata, PlanFile::addForecasts, PlanFile::addSelection);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
     private PlanFile() {}
+
+    /** Migrates a plan from format 1, which held only changes and supported only one kind of replacement. */
+    private static void addMetadata(ObjectNode plan) {
+        plan.path("changes").forEach(PlanFile::addReplaceFields);
+        plan.path("drift").forEach(PlanFile::addReplaceFields);
+        ObjectNode metadata = plan.putObject("terms");
+        metadata.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
+        metadata.put("believed", false);
+        metadata.putArray("notes");
+        metadata.putObject("imported");
+        metadata.putObject("conditions");
+        metadata.putArray("checks");
+    }
+
+    private static void addReplaceFields(JsonNode change) {
+        if (change.path("replace") instanceof ObjectNode replace) {
+            boolean hasOwnCause = replace.path("differences")
+                    .valueStream()
+                    .anyMatch(difference -> difference.path("replaces").asBoolean(false)
+                            && !difference.path("path").asString("").equals("needs"));
+            replace.put("createFirst", false);
+            replace.put("cause", hasOwnCause ? "DIFFERENCES" : "NEEDS");
+        }
+    }
+
+    /** Migrates a plan from format 2, which held no forecasts. */
+    private static void addForecasts(ObjectNode plan) {
+        if (plan.path("terms") instanceof ObjectNode metadata) {
+            metadata.putObject("forecasts");
+        }
+    }
 
     /** Migrates a plan from format 3, which did not hold its {@code -target} and {@code -exclude} options. */
     private static void addSelection(ObjectNode plan) {

@@ -77,7 +77,7 @@ record PlannedConditions(
     List<Check> evaluateChecks() {
         List<Check> checks = new ArrayList<>(
                 directives.checks().stream().map(this::resolveKnown).toList());
-        checks.forEach(check -> CheckResults.failures(check).forEach(diagnostics::add));
+        checks.forEach(check -> check.failures().forEach(diagnostics::add));
         directives.outputPreconditions().stream()
                 .map(this::resolveKnown)
                 .map(output -> new Check(output.name(), unknownConditions(output)))

@@ -6,7 +6,6 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -42,7 +41,7 @@ public final class RejectionTracker {
         @Override
         public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
             List<Diagnostic> diagnostics = rule.apply(graph, context);
-            rejected |= diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+            rejected |= diagnostics.stream().anyMatch(Diagnostic::isError);
             return diagnostics;
         }
 

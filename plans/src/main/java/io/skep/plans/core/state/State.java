@@ -33,6 +33,11 @@ public record State(
         outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
     }
 
+    /** Returns a state without resources or outputs, at serial 0. */
+    public static State empty(String lineage, String topology) {
+        return new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
+    }
+
     /** Returns the state of a resource, or empty if it is not in the state. */
     public Optional<ResourceState> resource(Address address) {
         return Optional.ofNullable(resources.get(address));

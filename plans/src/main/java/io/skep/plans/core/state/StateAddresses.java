@@ -3,6 +3,7 @@ package io.skep.plans.core.state;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.NameSuggester;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,16 +24,19 @@ public final class StateAddresses {
                         || argument.equals(withoutKey(address).toString()))
                 .toList();
         if (matches.isEmpty()) {
-            throw new UserError(argument + " is not in the state."
-                    + NameSuggester.closest(
-                                    argument,
-                                    state.resources().keySet().stream()
-                                            .map(Address::toString)
-                                            .toList())
-                            .map(suggestion -> " Did you mean " + suggestion + "?")
-                            .orElse(" Run `skep state list` to see what is."));
+            throw notInState(argument, state.resources().keySet());
         }
         return matches;
+    }
+
+    /** Returns the error for an argument that names none of the state's addresses. */
+    public static UserError notInState(String argument, Collection<Address> addresses) {
+        return new UserError(argument + " is not in the state."
+                + NameSuggester.closest(
+                                argument,
+                                addresses.stream().map(Address::toString).toList())
+                        .map(suggestion -> " Did you mean " + suggestion + "?")
+                        .orElse(" Run `skep state list` to see what is."));
     }
 
     private static Address withoutKey(Address address) {

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -130,7 +129,7 @@ public class BackendStateStore implements StateStore {
         if (load().isPresent()) {
             throw new IllegalStateException("a state already exists in " + backend.location());
         }
-        State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
+        State state = State.empty(lineage, topology);
         fence().checkHeld();
         writeSnapshot(state);
         return state;

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One of several clusters created from the same topology, each with its own state. The current workspace is named by
@@ -63,14 +62,7 @@ public record Workspace(String name, Path skepDirectory) {
     public SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>();
         names.add(DEFAULT);
-        if (Files.isDirectory(workspacesDirectory())) {
-            try (Stream<Path> entries = Files.list(workspacesDirectory())) {
-                entries.filter(Files::isDirectory)
-                        .forEach(directory -> names.add(String.valueOf(directory.getFileName())));
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot read the directory " + workspacesDirectory(), e);
-            }
-        }
+        names.addAll(LocalDirectory.subdirectoryNames(workspacesDirectory()));
         return names;
     }
 

@@ -133,6 +133,11 @@ public record Diagnostic(
                 hintOrNull == null ? null : mapper.apply(hintOrNull));
     }
 
+    @JsonIgnore
+    public boolean isError() {
+        return severity == Severity.ERROR;
+    }
+
     public Optional<SourceRange> subject() {
         return Optional.ofNullable(subjectOrNull);
     }

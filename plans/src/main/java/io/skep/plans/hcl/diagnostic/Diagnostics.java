@@ -40,8 +40,7 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** Returns whether at least one diagnostic is an error rather than a warning. */
     public boolean hasErrors() {
-        return !diagnostics.isEmpty()
-                && diagnostics.stream().anyMatch(diagnostic -> diagnostic.severity() == Severity.ERROR);
+        return !diagnostics.isEmpty() && diagnostics.stream().anyMatch(Diagnostic::isError);
     }
 
     public boolean isEmpty() {

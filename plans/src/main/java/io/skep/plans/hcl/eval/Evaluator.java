@@ -151,10 +151,6 @@ public final class Evaluator {
         return functions;
     }
 
-    AccessEvaluator access() {
-        return access;
-    }
-
     private static Value evaluateLiteral(Literal literal) {
         return switch (literal) {
             case Literal.Text text -> new Text(normalize(text.value()));

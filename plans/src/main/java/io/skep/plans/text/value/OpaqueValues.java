@@ -37,9 +37,14 @@ public final class OpaqueValues {
         return anyMatch(value, OpaqueValues::isUnknown);
     }
 
+    /** Returns whether the value itself is sensitive. */
+    public static boolean isSecret(Value value) {
+        return value instanceof Secret || value instanceof Masked;
+    }
+
     /** Returns whether the value or any part of it is sensitive. */
     public static boolean containsSecret(Value value) {
-        return anyMatch(value, part -> part instanceof Secret || part instanceof Masked);
+        return anyMatch(value, OpaqueValues::isSecret);
     }
 
     /** Returns the resource outputs that the unknown parts of the values depend on. */
@@ -51,23 +56,10 @@ public final class OpaqueValues {
 
     /** Replaces every secret in the value with its content. The caller must not expose the result. */
     public static Value reveal(Value value) {
-        return switch (value) {
-            case Secret secret -> reveal(secret.inner());
-            case Items(var items) ->
-                containsSecret(value)
-                        ? new Items(items.stream().map(OpaqueValues::reveal).toList())
-                        : value;
-            case Entries(var entries) -> {
-                if (!containsSecret(value)) {
-                    yield value;
-                }
-                TreeMap<String, Value> copy = new TreeMap<>();
-                entries.forEach((key, inner) -> copy.put(key, reveal(inner)));
-                yield new Entries(copy);
-            }
-            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Later _, Masked _ ->
-                value;
-        };
+        if (value instanceof Secret secret) {
+            return reveal(secret.inner());
+        }
+        return containsSecret(value) ? mapElements(value, OpaqueValues::reveal) : value;
     }
 
     private static boolean anyMatch(Value value, Predicate<Value> predicate) {

@@ -1,19 +1,15 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.TlsEngines;
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.ShellSyntax;
 import io.skep.plans.failure.UserError;
 import io.skep.provision.tls.context.TlsEngine;
 import java.io.PrintWriter;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Prints shell commands that connect {@code docker} to a host's engine over TLS. Reads only the state. */
 @Command(
@@ -23,16 +19,9 @@ import picocli.CommandLine.ParentCommand;
             "Load them with: eval \"$(skep env HOST)\""
         },
         footer = "  skep env manager-1")
-public final class EnvCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "HOST",
-            description = "Host name or resource address. Optional if only one engine has TLS.")
-    private @Nullable String host;
+public final class EnvCommand extends ChildCommand {
+    @Mixin
+    private final TlsEngineOptions selected = new TlsEngineOptions();
 
     @Option(
             names = "--shell",
@@ -45,15 +34,9 @@ public final class EnvCommand implements Callable<Integer> {
             description = "Print commands that unset the variables.")
     private boolean unset;
 
-    @Option(
-            names = "--client",
-            paramLabel = "NAME",
-            description = "Use this client's certificate. Default: the first client.")
-    private @Nullable String client;
-
     @Override
     public Integer call() {
-        PrintWriter out = skep.context().withoutRedaction().out();
+        PrintWriter out = skep().context().withoutRedaction().out();
         ShellSyntax syntax = shellSyntax();
         if (unset) {
             for (String name :
@@ -61,21 +44,22 @@ public final class EnvCommand implements Callable<Integer> {
                 out.println(syntax.unset(name));
             }
         } else {
-            TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+            TlsEngine engine = selected.find(skep());
             out.println(syntax.set("DOCKER_TLS_VERIFY", "1"));
             out.println(syntax.set("DOCKER_HOST", engine.endpoint()));
             out.println(
                     syntax.set("DOCKER_CERT_PATH", engine.certificateDirectory().toString()));
             out.println(syntax.set("DOCKER_MACHINE_NAME", engine.name()));
         }
-        out.println(
-                syntax.usageHint(skep.invocation() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
+        String arguments =
+                unset ? " -unset" : selected.host().map(host -> " " + host).orElse("");
+        out.println(syntax.usageHint(skep().invocation() + " env" + arguments));
         return ExitCode.SUCCESS.number();
     }
 
     private ShellSyntax shellSyntax() {
         return shell == null
-                ? ShellSyntax.detect(skep.context().environment())
+                ? ShellSyntax.detect(skep().context().environment())
                 : ShellSyntax.fromName(shell)
                         .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: "
                                 + String.join(", ", ShellSyntax.names()) + "."));

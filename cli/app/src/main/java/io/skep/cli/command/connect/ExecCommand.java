@@ -2,7 +2,7 @@ package io.skep.cli.command.connect;
 
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.apply.ParallelExec;
 import io.skep.plans.core.refresh.HostAccess;
@@ -24,9 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,12 +36,9 @@ import picocli.CommandLine.Parameters;
             "On hosts, the command runs as root, in parallel and without a shell. To use a shell, pass -- sh -c '...'. Exits with 1 if it fails anywhere or a host is unreachable."
         },
         footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
-public final class ExecCommand implements Callable<Integer> {
+public final class ExecCommand extends TopologyCommand {
     /** Effectively unlimited: the command runs until the user interrupts it. */
     private static final Duration TIMEOUT = Duration.ofDays(365);
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
 
     @Option(
             names = "--host",

@@ -111,7 +111,7 @@ interface ExecReporter {
                     .with("type", "ended")
                     .with("host", result.host().label())
                     .with("address", result.host().toString())
-                    .with("exit", result.exitCode().orElse(null))
+                    .with("exit", result.exitCode())
                     .withIf(result.exitCode().isEmpty(), "error", result.failureReason())));
         }
 

@@ -3,7 +3,7 @@ package io.skep.cli.command.connect;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.copy.CopyProgress;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
@@ -17,10 +17,8 @@ import io.skep.provision.copy.LocalFileTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,10 +30,7 @@ import picocli.CommandLine.Parameters;
             "Files are read and written as the SSH user. Copies between hosts pass through this machine."
         },
         footer = {"  skep scp worker-1:/etc/hosts hosts", "  skep scp -r site worker-1:/srv"})
-public final class ScpCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class ScpCommand extends TopologyCommand {
     @Option(names = "-r", description = "Copy directories recursively.")
     private boolean recursive;
 
@@ -61,7 +56,7 @@ public final class ScpCommand implements Callable<Integer> {
                 .map(new LocalPaths(session.skep().directory())::resolve)
                 .orElse(Entries.NONE);
         CopyProgress progress = new CopyProgress(
-                session.skep().context().out(),
+                out(),
                 session.skep().context().terminal().apply(false),
                 session.skep().context().clock()::now);
         try (CopyEndpoints endpoints = new CopyEndpoints(

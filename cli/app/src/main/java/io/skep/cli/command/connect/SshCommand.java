@@ -1,9 +1,9 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.SshConfig;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.operation.SelectedHost;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
@@ -18,11 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Opens a shell or runs a command on a host, using this machine's {@code ssh} and the generated SSH configuration. */
 @Command(
@@ -32,12 +30,8 @@ import picocli.CommandLine.ParentCommand;
             "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."
         },
         footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
-public final class SshCommand implements Callable<Integer> {
+public final class SshCommand extends ChildCommand {
     private static final String PROGRAM = "ssh";
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
-    private SkepCommand skep;
 
     @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
     private String host = "";
@@ -53,17 +47,17 @@ public final class SshCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<State> state = StateLocalizer.loadState(skep, variables.inputs(skep.directory()));
+        Optional<State> state = StateLocalizer.loadState(skep(), variables.inputs(skep().directory()));
         SelectedHost selected = SelectedHost.find(host, state);
-        new LocalPaths(skep.directory())
+        new LocalPaths(skep().directory())
                 .missingGeneratedKey(selected.resourceState().outputs())
                 .ifPresent(key -> {
                     throw new UserError(GeneratedKeys.missingKeyMessage(key) + ".");
                 });
-        SshConfig config = new SshConfig(skep);
+        SshConfig config = new SshConfig(skep());
         state.ifPresent(config::write);
         List<String> command = new ArrayList<>(List.of(
-                findSsh(skep.context().environment()).toString(),
+                findSsh(skep().context().environment()).toString(),
                 "-F",
                 config.file().toString(),
                 SshSyntax.alias(selected.name())));
@@ -71,7 +65,7 @@ public final class SshCommand implements Callable<Integer> {
             command.add("--");
             command.addAll(remoteCommand);
         }
-        skep.context().out().flush();
+        out().flush();
         try {
             return new ProcessBuilder(command).inheritIO().start().waitFor();
         } catch (IOException e) {

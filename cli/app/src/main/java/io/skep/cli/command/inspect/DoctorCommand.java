@@ -6,14 +6,12 @@ import io.skep.cli.health.ClusterReading;
 import io.skep.cli.health.HealthInputs;
 import io.skep.cli.health.RunningOperation;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.ProblemsView;
 import io.skep.plans.core.config.Topology;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Checks each of the topology's hosts and the ports between them, without changing anything. */
@@ -24,10 +22,7 @@ import picocli.CommandLine.Option;
             "Checks ports and latency between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."
         },
         footer = {"  skep doctor", "  skep doctor -no-ports -json"})
-public final class DoctorCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class DoctorCommand extends TopologyCommand {
     @Option(
             names = "--no-ports",
             description = "Skip the port checks, which take five seconds, or fifteen if a port is blocked.")
@@ -52,10 +47,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 operation.or(() -> RunningOperation.read(session.backend().store())),
                 run.findings()));
         ProblemsView problems = ProblemsView.of(health, session.skep().invocation());
-        session.skep()
-                .context()
-                .out()
-                .println(
+        out().println(
                         options.output().json()
                                 ? run.view().json(problems)
                                 : run.view()

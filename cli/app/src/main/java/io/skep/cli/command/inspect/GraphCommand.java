@@ -1,36 +1,25 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.cli.components.Components;
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.graph.DotRenderer;
 import io.skep.cli.graph.MermaidRenderer;
 import io.skep.cli.graph.SvgRenderer;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.graph.DependencyGraph;
-import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Prints the dependency graph of a topology or a saved plan. Contacts no host. */
 @Command(
         name = "graph",
         description = "Print the dependency graph of resources or plan steps.",
         footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
-public final class GraphCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class GraphCommand extends ChildCommand {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
@@ -55,10 +44,10 @@ public final class GraphCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Optional<DependencyGraph> graph = plan == null
-                ? loadTopology().map(topology -> DependencyGraph.of(topology.resources()))
-                : Optional.of(DependencyGraph.of(skep.readPlan(plan)));
-        graph.ifPresent(found -> skep.context().out().print(render(found)));
-        skep.context().out().flush();
+                ? loadTopology(variables).map(topology -> DependencyGraph.of(topology.resources()))
+                : Optional.of(DependencyGraph.of(skep().readPlan(plan)));
+        graph.ifPresent(found -> out().print(render(found)));
+        out().flush();
         return (graph.isPresent() ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
 
@@ -68,15 +57,5 @@ public final class GraphCommand implements Callable<Integer> {
             case mermaid -> MermaidRenderer.render(graph);
             case svg -> SvgRenderer.render(graph);
         };
-    }
-
-    private Optional<Topology> loadTopology() {
-        CommandContext context = skep.context();
-        Components components = context.components().get();
-        LoadedTopology loaded = LoadedTopology.read(skep, components, variables.inputs(skep.directory()));
-        DiagnosticRenderer renderer = new DiagnosticRenderer(
-                loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
-        loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));
-        return loaded.topology();
     }
 }

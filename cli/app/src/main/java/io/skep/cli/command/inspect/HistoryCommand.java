@@ -1,8 +1,7 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.HistoryJson;
@@ -12,14 +11,11 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.RunHistory;
 import io.skep.plans.failure.UserError;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lists the runs that changed the state or the cluster, or shows one of them. */
 @Command(
@@ -29,11 +25,7 @@ import picocli.CommandLine.Spec;
             "Lists the runs that changed this workspace's state or cluster, newest first. Takes no lock and contacts no host."
         },
         footer = {"  skep history", "  skep history 12", "  skep history -limit=0 -json"})
-public final class HistoryCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
+public final class HistoryCommand extends ChildCommand {
 
     @Mixin
     private final VariableOptions variables = new VariableOptions();
@@ -52,14 +44,13 @@ public final class HistoryCommand implements Callable<Integer> {
         if (limit < 0) {
             throw new UserError("Invalid value -limit=" + limit + ": expected a number of runs, or 0 for all.");
         }
-        SkepCommand skep = RootCommand.of(spec);
-        BackendStateStore store =
-                BackendConfig.current(skep, variables.inputs(skep.directory())).store();
+        BackendStateStore store = BackendConfig.current(skep(), variables.inputs(skep().directory()))
+                .store();
         try {
             // The state says which parts of addresses are sensitive.
             store.load();
         } catch (UserError e) {
-            skep.context().err().println("Warning: " + e.getMessage());
+            err().println("Warning: " + e.getMessage());
         }
         RunHistory history = store.history();
         RunHistory.Listing listing =
@@ -67,21 +58,21 @@ public final class HistoryCommand implements Callable<Integer> {
         if (listing.runs().isEmpty() && !listing.warnings().isEmpty()) {
             throw new UserError(listing.warnings().getFirst());
         } else if (listing.runs().isEmpty() && serial != null) {
-            throw new UserError("Run " + serial + " is not in the history. Run `" + skep.invocation()
+            throw new UserError("Run " + serial + " is not in the history. Run `" + skep().invocation()
                     + " history -limit=0` to list the runs that are.");
         }
-        listing.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
+        listing.warnings().forEach(warning -> err().println("Warning: " + warning));
         List<JournalEntry.Failed> failures = serial == null ? List.of() : history.failures(serial);
         String text;
         if (json) {
-            text = HistoryJson.render(skep.workspace().name(), listing, failures);
+            text = HistoryJson.render(skep().workspace().name(), listing, failures);
         } else {
-            HistoryView view = new HistoryView(skep.context().clock().now(), skep.invocation());
+            HistoryView view = new HistoryView(skep().context().clock().now(), skep().invocation());
             text = serial == null
                     ? view.list(listing)
                     : view.show(listing.runs().getFirst(), failures);
         }
-        skep.context().out().println(text);
+        out().println(text);
         return ExitCode.SUCCESS.number();
     }
 }

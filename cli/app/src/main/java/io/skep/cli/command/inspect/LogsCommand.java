@@ -2,7 +2,7 @@ package io.skep.cli.command.inspect;
 
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.apply.Pace;
@@ -14,12 +14,14 @@ import io.skep.plans.resource.Kinds;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.logs.ServiceLogs;
 import java.io.PrintWriter;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,10 +33,7 @@ import picocli.CommandLine.Parameters;
             "Each line is prefixed with its task and host. A task's standard error goes to standard error."
         },
         footer = "  skep logs web -follow -tail=20")
-public final class LogsCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class LogsCommand extends TopologyCommand {
     @Parameters(paramLabel = "SERVICE", description = "Service name or resource address.")
     private String service = "";
 
@@ -65,18 +64,16 @@ public final class LogsCommand implements Callable<Integer> {
 
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
         Pace clock = session.skep().context().clock();
-        Optional<Instant> start =
-                Optional.ofNullable(since).map(value -> TimeArgument.parse("-since", value, clock.now()));
+        Optional<Instant> start = Optional.ofNullable(since).map(value -> parseSince(value, clock.now()));
         String name =
                 service.startsWith(Kinds.SERVICE + ".") ? ObjectNames.dockerName(Address.parse(service)) : service;
         String tailLimit = tail == null ? "all" : tail.toString();
-        PrintWriter out = session.skep().context().out();
-        PrintWriter err = session.skep().context().err();
+
         new ServiceLogs(
                         access.readContext(),
                         clock,
                         new ServiceLogs.LogRequest(name, follow, tailLimit, start),
-                        options.output().json() ? new JsonOutput(out) : new HumanOutput(out, err, timestamps))
+                        options.output().json() ? new JsonOutput(out()) : new HumanOutput(out(), err(), timestamps))
                 .stream();
         return ExitCode.SUCCESS;
     }
@@ -118,6 +115,27 @@ public final class LogsCommand implements Callable<Integer> {
         private void emit(JsonWriter.Fields fields) {
             out.println(JsonWriter.toJson(fields));
             out.flush();
+        }
+    }
+
+    /** Parses {@code -since}: a timestamp, or a duration before now such as {@code 90s}, {@code 1h30m} or {@code 2d}. */
+    private static Instant parseSince(String value, Instant now) {
+        String invalid = "Invalid value -since=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
+                + " or a timestamp, such as 2026-01-31T12:00:00Z.";
+        try {
+            if (value.contains("T")) {
+                return OffsetDateTime.parse(value).toInstant();
+            }
+            String text = value.toUpperCase(Locale.ROOT);
+            int daysEnd = text.indexOf('D') + 1;
+            Duration ago = Duration.parse(
+                    "P" + text.substring(0, daysEnd) + (daysEnd == text.length() ? "" : "T" + text.substring(daysEnd)));
+            if (ago.isNegative()) {
+                throw new UserError(invalid);
+            }
+            return now.minus(ago);
+        } catch (DateTimeException e) {
+            throw new UserError(invalid, e);
         }
     }
 }

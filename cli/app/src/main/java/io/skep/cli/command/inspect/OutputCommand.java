@@ -1,6 +1,6 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.diff.OutputView;
@@ -20,23 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Prints the output values of the last apply. */
 @Command(
         name = "output",
         description = "Show the output values of the last apply.",
         footer = {"  skep output", "  skep output -raw manager"})
-public final class OutputCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class OutputCommand extends ChildCommand {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this output.")
     private @Nullable String name;
 
@@ -48,12 +42,12 @@ public final class OutputCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SortedMap<String, Value> outputs = skep.state().map(State::outputs).orElseGet(TreeMap::new);
+        SortedMap<String, Value> outputs = skep().state().map(State::outputs).orElseGet(TreeMap::new);
         if (name == null) {
             if (raw) {
                 throw new UserError("-raw requires the name of a single output. Run `skep output -raw NAME`.");
             }
-            skep.context().out().println(renderAll(outputs).stripTrailing());
+            out().println(renderAll(outputs).stripTrailing());
         } else {
             print(name, find(name, outputs));
         }
@@ -73,9 +67,9 @@ public final class OutputCommand implements Callable<Integer> {
     private Value revealIfStored(Value value) {
         try {
             return StoredSecret.isIn(value)
-                    ? OpaqueValues.reveal(
-                            new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), Functions.in(skep.directory()))
-                                    .resolve(value))
+                    ? OpaqueValues.reveal(new ExpressionResolver(
+                                    (_, _) -> Optional.empty(), Map.of(), Functions.in(skep().directory()))
+                            .resolve(value))
                     : value;
         } catch (UserError _) {
             return value; // It needs a sensitive variable too.
@@ -90,21 +84,19 @@ public final class OutputCommand implements Callable<Integer> {
                             + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
         }
         if (json && !raw && OpaqueValues.containsSecret(value)) {
-            skep.context()
-                    .err()
-                    .println("Warning: Output \"" + outputName
-                            + "\" contains sensitive values, which are not stored. They are shown as null.");
+            err().println("Warning: Output \"" + outputName
+                    + "\" contains sensitive values, which are not stored. They are shown as null.");
         }
         if (raw) {
-            skep.context()
+            skep().context()
                     .dataOut()
                     .print(Values.textOf(new Entries(new TreeMap<>()).with(outputName, value), outputName)
                             .orElseThrow(
                                     () -> new UserError("Output \"" + outputName + "\" is not a string, number or bool."
                                             + " For a list or map, run `skep output -json " + outputName + "`.")));
-            skep.context().out().flush();
+            out().flush();
         } else {
-            (value.equals(stored) ? skep.context().out() : skep.context().dataOut())
+            (value.equals(stored) ? out() : skep().context().dataOut())
                     .println(json ? JsonWriter.toJson(PlanJsonValues.known(value)) : OutputView.renderValue(value));
         }
     }

@@ -2,10 +2,8 @@ package io.skep.cli.command.inspect;
 
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.terminal.JsonWriter;
-import io.skep.cli.view.TasksJson;
 import io.skep.cli.view.TasksView;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
@@ -15,9 +13,7 @@ import io.skep.swarm.task.TaskInfo;
 import io.skep.swarm.task.TaskListing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,10 +25,7 @@ import picocli.CommandLine.Parameters;
             "By default, lists the tasks that should be running, and why some are not."
         },
         footer = {"  skep ps", "  skep ps web -all"})
-public final class PsCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class PsCommand extends TopologyCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "SERVICE|HOST",
@@ -63,13 +56,8 @@ public final class PsCommand implements Callable<Integer> {
                 : filter.apply(listing.tasks()).stream()
                         .filter(task -> states.contains(task.state()))
                         .toList();
-        session.skep()
-                .context()
-                .out()
-                .println(
-                        options.output().json()
-                                ? JsonWriter.toJson(TasksJson.of(tasks))
-                                : new TasksView(session.skep().context().clock().now()).render(tasks));
+        TasksView view = new TasksView(skep().context().clock().now());
+        out().println(options.output().json() ? view.json(tasks) : view.text(tasks));
         return ExitCode.SUCCESS;
     }
 }

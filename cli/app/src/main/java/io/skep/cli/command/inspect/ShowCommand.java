@@ -1,8 +1,8 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.SkepVersion;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.PlanningOptions;
 import io.skep.cli.session.ViewOptions;
 import io.skep.cli.terminal.AnsiStyle;
@@ -27,24 +27,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Shows a saved plan or the state. Contacts no host. */
 @Command(
         name = "show",
         description = "Show the state or a saved plan.",
         footer = {"  skep show", "  skep show -json next.plan", "  skep show -html next.plan"})
-public final class ShowCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class ShowCommand extends ChildCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan. Default: show the state.")
     private @Nullable Path file;
 
@@ -75,9 +69,9 @@ public final class ShowCommand implements Callable<Integer> {
         if (html || markdown) {
             checkReviewFlags();
         }
-        Optional<State> state = skep.state();
+        Optional<State> state = skep().state();
         String text = file == null ? renderState(state) : renderPlan(file, state);
-        skep.context().out().println(text.stripTrailing());
+        out().println(text.stripTrailing());
         return ExitCode.SUCCESS.number();
     }
 
@@ -97,14 +91,14 @@ public final class ShowCommand implements Callable<Integer> {
 
     private String renderState(Optional<State> state) {
         if (json) {
-            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(ShowCommand::emptyState));
+            return new PlanJson(SkepVersion.NUMBER).renderState(state.orElseGet(() -> State.empty("", "")));
         }
         return state.map(current -> StateView.render(current, style())).orElse("No state exists yet.");
     }
 
     private String renderPlan(Path planFile, Optional<State> state) {
-        Components components = skep.context().components().get();
-        Plan plan = skep.readPlan(planFile);
+        Components components = skep().context().components().get();
+        Plan plan = skep().readPlan(planFile);
         Optional<State> sameLineage = state.filter(current -> current.lineage().equals(plan.lineage()));
         Optional<State> prior = sameLineage
                 .filter(current -> current.serial() == plan.serial())
@@ -112,7 +106,7 @@ public final class ShowCommand implements Callable<Integer> {
         // The cost also covers hosts that the plan does not change. Applying the plan does not affect their cost, so
         // they can be read from any state of the same lineage, even one with a different serial.
         Optional<FleetCost> cost = Optional.ofNullable(prices)
-                .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep.directory(), priceFile)));
+                .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep().directory(), priceFile)));
         if (json) {
             JsonWriter.Fields document = new PlanJson(SkepVersion.NUMBER).planDocument(plan, prior);
             cost.ifPresent(fleetCost -> document.with("costs", CostJson.of(fleetCost)));
@@ -128,10 +122,6 @@ public final class ShowCommand implements Callable<Integer> {
     }
 
     private AnsiStyle style() {
-        return skep.context().terminal().apply(noColor).style();
-    }
-
-    private static State emptyState() {
-        return new State("", 0, "", new TreeMap<>(), new TreeMap<>());
+        return skep().context().terminal().apply(noColor).style();
     }
 }

@@ -7,7 +7,7 @@ import io.skep.cli.health.ClusterReading;
 import io.skep.cli.health.HealthInputs;
 import io.skep.cli.health.RunningOperation;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
@@ -23,7 +23,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,10 +38,7 @@ import picocli.CommandLine.Option;
             "Also shows manager fault tolerance, IP address usage, certificate expiry and drift. Takes no lock and changes nothing."
         },
         footer = {"  skep status", "  skep status -prometheus"})
-public final class StatusCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class StatusCommand extends TopologyCommand {
     @Mixin
     private final WorkspaceOptions workspaces = new WorkspaceOptions();
 
@@ -106,7 +102,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private StatusMetrics metrics(Topology topology, Optional<State> state) {
-        SkepCommand skep = options.skep();
+        SkepCommand skep = skep();
         return new StatusMetrics(
                 topology.name(),
                 skep.workspace().name(),
@@ -115,6 +111,6 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private void print(String text) {
-        options.skep().context().out().println(text);
+        out().println(text);
     }
 }

@@ -3,7 +3,7 @@ package io.skep.cli.command.inspect;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.ui.FleetApi;
@@ -13,10 +13,8 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.DurationSyntax;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Serves a live page of the cluster until it is interrupted. Takes no lock and changes nothing. */
@@ -27,13 +25,10 @@ import picocli.CommandLine.Option;
             "Prints a URL on 127.0.0.1 that contains a random token, and runs until Ctrl-C. Reads the cluster only while the page is open. Takes no lock and changes nothing."
         },
         footer = {"  skep ui", "  skep ui -port=8800 -interval=2s"})
-public final class UiCommand implements Callable<Integer> {
+public final class UiCommand extends TopologyCommand {
 
     private static final int MAX_PORT = 65535;
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
 
     @Option(names = "--port", paramLabel = "PORT", description = "Listen on this port. Default: a free one.")
     private int port;
@@ -77,7 +72,7 @@ public final class UiCommand implements Callable<Integer> {
         try (FleetWatcher watcher = new FleetWatcher(session, initial, intervals, doctor);
                 UiServer server = UiServer.start(port, new FleetApi(watcher, session.skep()));
                 Signals _ = Signals.install(stopped::countDown)) {
-            PrintWriter out = session.skep().context().out();
+            PrintWriter out = out();
             out.println(
                     options.output().json()
                             ? JsonWriter.toJson(JsonWriter.object()

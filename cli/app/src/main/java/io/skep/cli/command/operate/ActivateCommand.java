@@ -1,8 +1,7 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
@@ -20,9 +19,7 @@ import io.skep.swarm.node.drain.DrainOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Makes drained or paused nodes available for tasks again. */
@@ -33,26 +30,17 @@ import picocli.CommandLine.Parameters;
             "Running tasks do not move back: use skep rebalance for that."
         },
         footer = "  skep activate worker-1")
-public final class ActivateCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class ActivateCommand extends TopologyCommand {
     @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology(
-                (topology, loaded) -> activate(session, topology, new SwarmOperationRunner(session, loaded))));
+        return SwarmOperationRunner.run(options, this::activate);
     }
 
-    private ExitCode activate(CommandSession session, Topology topology, SwarmOperationRunner runner)
-            throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
-        ReadContext context = runner.readContext(state.get());
+    private ExitCode activate(SwarmOperationRunner runner, Topology topology, State state) throws InterruptedException {
+        ReadContext context = runner.readContext(state);
         try {
             DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> inactive = operations.nodesToChange("active", context);
@@ -73,7 +61,7 @@ public final class ActivateCommand implements Callable<Integer> {
             if (failure.isEmpty()) {
                 runner.print("\n" + DrainCommand.subjectWithVerb(nodes) + " active again." + driftNote(topology, nodes)
                         + " To redistribute the running tasks, run `"
-                        + session.skep().invocation() + " rebalance`.");
+                        + skep().invocation() + " rebalance`.");
             }
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
@@ -87,8 +75,7 @@ public final class ActivateCommand implements Callable<Integer> {
      */
     private static String driftNote(Topology topology, List<Address> nodes) {
         List<String> drifted = nodes.stream()
-                .filter(node -> !NodeSpec.of(DrainCommand.configuredSpec(topology, node))
-                        .isActive())
+                .filter(node -> !NodeSpec.of(topology.spec(node)).isActive())
                 .map(Address::label)
                 .toList();
         return drifted.isEmpty()

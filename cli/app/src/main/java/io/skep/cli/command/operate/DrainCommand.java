@@ -1,18 +1,15 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostLookup;
@@ -22,11 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,11 +37,8 @@ import picocli.CommandLine.Parameters;
             "The next apply activates the host again, unless the topology drains it too."
         },
         footer = "  skep drain worker-1")
-public final class DrainCommand implements Callable<Integer> {
+public final class DrainCommand extends TopologyCommand {
     private static final Set<String> SURGE_MODES = Set.of("start-first", "all", "none");
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
 
     @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
@@ -66,17 +58,11 @@ public final class DrainCommand implements Callable<Integer> {
         if (surge != null && !SURGE_MODES.contains(surge)) {
             throw new UserError("Invalid value -surge=" + surge + ": expected start-first, all or none.");
         }
-        return options.run(session -> session.withTopology(
-                (topology, loaded) -> drain(session, topology, new SwarmOperationRunner(session, loaded))));
+        return SwarmOperationRunner.run(options, this::drain);
     }
 
-    private ExitCode drain(CommandSession session, Topology topology, SwarmOperationRunner runner)
-            throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
-        ReadContext context = runner.readContext(state.get());
+    private ExitCode drain(SwarmOperationRunner runner, Topology topology, State state) throws InterruptedException {
+        ReadContext context = runner.readContext(state);
         try {
             DrainOperations operations = DrainOperations.of(context, HostLookup.resolve(context, hosts));
             List<Address> nodes = operations.nodesToChange("drain", context);
@@ -93,10 +79,10 @@ public final class DrainCommand implements Callable<Integer> {
                 return ExitCode.REFUSED;
             }
             runner.warn(operations.warnings());
-            String surgeMode = surge == null ? DrainOperations.surge(configuredSpec(topology, Cluster.ADDRESS)) : surge;
+            String surgeMode = surge == null ? DrainOperations.surge(topology.spec(Cluster.ADDRESS)) : surge;
             Optional<ExitCode> failure = runner.execute(DrainOperations.drainSteps(nodes, surgeMode, force), resume());
             if (failure.isEmpty()) {
-                runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(session, topology, nodes));
+                runner.print("\n" + subjectWithVerb(nodes) + " drained." + nextStepHint(topology, nodes));
             }
             return failure.orElse(ExitCode.SUCCESS);
         } catch (RemoteException e) {
@@ -115,31 +101,19 @@ public final class DrainCommand implements Callable<Integer> {
         return NextStep.skep("drain", arguments);
     }
 
-    private String nextStepHint(CommandSession session, Topology topology, List<Address> nodes) {
-        boolean matchesTopology = nodes.stream()
-                .allMatch(node -> NodeSpec.of(configuredSpec(topology, node)).isDrained());
+    private String nextStepHint(Topology topology, List<Address> nodes) {
+        boolean matchesTopology =
+                nodes.stream().allMatch(node -> NodeSpec.of(topology.spec(node)).isDrained());
         return matchesTopology
                 ? " This matches the topology."
                 : " The next apply will reactivate drained hosts. To keep them drained, set availability ="
                         + " \"drain\" in the topology. To reactivate them now, run: "
-                        + session.skep().invocation() + " activate " + shellQuote(hosts);
-    }
-
-    static Entries configuredSpec(Topology topology, Address address) {
-        return Optional.ofNullable(topology.resources().get(address))
-                .map(Resource::spec)
-                .orElse(Entries.NONE);
+                        + skep().invocation() + " activate " + io.skep.plans.remote.Command.quoteAll(hosts);
     }
 
     /** Returns the start of a sentence about the nodes, such as {@code worker-1 is} or {@code a, b are}. */
     static String subjectWithVerb(java.util.Collection<Address> nodes) {
         return nodes.stream().map(Address::label).collect(Collectors.joining(", "))
                 + (nodes.size() == 1 ? " is" : " are");
-    }
-
-    static String shellQuote(List<String> args) {
-        return args.stream()
-                .map(arg -> io.skep.plans.remote.Command.quoteAll(List.of(arg)))
-                .collect(Collectors.joining(" "));
     }
 }

@@ -1,9 +1,6 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
-import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.OutputOptions;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.PowerControl.Power;
@@ -12,6 +9,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.data.AnonymousVolumes;
@@ -40,24 +38,16 @@ enum PowerAction {
 
     /** Runs the action and returns the exit code. */
     int run(SessionOptions options, PowerOptions power) throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) ->
-                execute(session, options.output(), power, topology, new SwarmOperationRunner(session, loaded))));
+        return SwarmOperationRunner.run(
+                options, (runner, topology, state) -> execute(options, power, runner, topology, state));
     }
 
     private ExitCode execute(
-            CommandSession session,
-            OutputOptions outputOptions,
-            PowerOptions power,
-            Topology topology,
-            SwarmOperationRunner runner)
+            SessionOptions options, PowerOptions power, SwarmOperationRunner runner, Topology topology, State state)
             throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
-        ReadContext context = runner.readContext(state.get());
+        ReadContext context = runner.readContext(state);
         SortedSet<Address> hosts = power.hosts(context);
-        PowerSteps.PowerPlan planned = planSteps(new PowerSteps(state.get(), context, topology), hosts, power.isAll());
+        PowerSteps.PowerPlan planned = planSteps(new PowerSteps(state, context, topology), hosts, power.isAll());
         if (this != START) {
             runner.warn(AnonymousVolumes.lostWithTasksOn(context, hosts));
         }
@@ -67,15 +57,16 @@ enum PowerAction {
         }
         runner.warn(planned.warnings());
         NextStep resume = NextStep.skep(command, power.arguments());
-        String commandLine = runner.commandLine(resume);
-        if (!power.isAutoApproved() && !confirm(session, outputOptions, hosts, commandLine + " -auto-approve")) {
+        String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
+        String question = "\n" + names + " will be " + pastParticiple + ". Continue?";
+        if (!power.isAutoApproved() && !options.confirm(question, runner.commandLine(resume) + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         Optional<ExitCode> failure = runner.execute(planned.steps(), resume);
         if (failure.isEmpty()) {
             runner.print("\n" + DrainCommand.subjectWithVerb(hosts) + " " + pastParticiple + "."
-                    + nextStepHint(session, power));
+                    + nextStepHint(options, power));
         }
         return failure.orElse(ExitCode.SUCCESS);
     }
@@ -98,24 +89,11 @@ enum PowerAction {
         }
     }
 
-    private boolean confirm(
-            CommandSession session, OutputOptions outputOptions, SortedSet<Address> hosts, String commandLine) {
-        if (!outputOptions.canPrompt()) {
-            throw new UserError(
-                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
-                            + commandLine);
-        }
-        String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
-        return ConfirmationPrompt.requiringYes(
-                        session.skep().context(), "\n" + names + " will be " + pastParticiple + ". Continue?")
-                .confirm(commandLine);
-    }
-
-    private String nextStepHint(CommandSession session, PowerOptions power) {
+    private String nextStepHint(SessionOptions options, PowerOptions power) {
         return switch (this) {
             case STOP, KILL, SAVE ->
                 " The next apply will start stopped hosts again. To start them yourself, run: "
-                        + session.skep().invocation() + " start " + DrainCommand.shellQuote(power.arguments());
+                        + options.skep().invocation() + " start " + Command.quoteAll(power.arguments());
             case START, RESTART -> "";
         };
     }

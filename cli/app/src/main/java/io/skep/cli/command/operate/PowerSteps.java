@@ -129,12 +129,12 @@ record PowerSteps(State state, ReadContext context, Topology topology) {
     }
 
     private String surge() {
-        return DrainOperations.surge(DrainCommand.configuredSpec(topology, Cluster.ADDRESS));
+        return DrainOperations.surge(topology.spec(Cluster.ADDRESS));
     }
 
     /** Returns whether the topology leaves the node's availability unset or sets it to {@code active}. */
     private boolean isConfiguredActive(Address node) {
-        return NodeSpec.of(DrainCommand.configuredSpec(topology, node)).isActive();
+        return NodeSpec.of(topology.spec(node)).isActive();
     }
 
     /**

@@ -1,9 +1,7 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
-import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.RebalanceView;
@@ -16,9 +14,7 @@ import io.skep.swarm.service.RebalanceOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,10 +26,7 @@ import picocli.CommandLine.Parameters;
             "Useful after a host has joined or returned. Restarts the tasks of one service at a time, following its update settings."
         },
         footer = {"  skep rebalance", "  skep rebalance web"})
-public final class RebalanceCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class RebalanceCommand extends TopologyCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "SERVICE",
@@ -45,53 +38,35 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session ->
-                session.withTopology((_, loaded) -> rebalance(session, new SwarmOperationRunner(session, loaded))));
+        return SwarmOperationRunner.run(options, (runner, _, state) -> rebalance(runner, state));
     }
 
-    private ExitCode rebalance(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
+    private ExitCode rebalance(SwarmOperationRunner runner, State state) throws InterruptedException {
         RebalanceOperation operation;
         try {
-            operation = RebalanceOperation.of(runner.readContext(state.get()), state.get(), services);
+            operation = RebalanceOperation.of(runner.readContext(state), state, services);
         } catch (RemoteException e) {
             throw new UserError("Nothing was changed: " + e.getMessage(), e);
         }
-        show(session, runner, new RebalanceView(operation));
+        RebalanceView view = new RebalanceView(operation);
+        if (options.output().json()) {
+            out().println(JsonWriter.toJson(view.json()));
+        } else {
+            runner.print(view.text());
+        }
         if (operation.uneven().isEmpty()) {
             return ExitCode.SUCCESS;
         }
         NextStep resume = NextStep.skep("rebalance", services);
         String commandLine = runner.commandLine(resume);
-        if (!autoApprove && !confirm(session, commandLine + " -auto-approve")) {
+        if (!autoApprove && !options.confirm("\nRebalance these services?", commandLine + " -auto-approve")) {
             runner.print("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
-        Optional<ExitCode> failure = runner.execute(operation.steps(state.get()), resume);
+        Optional<ExitCode> failure = runner.execute(operation.steps(state), resume);
         if (failure.isEmpty()) {
             runner.print("\nRebalanced " + Wording.count(operation.uneven().size(), "service") + ".");
         }
         return failure.orElse(ExitCode.SUCCESS);
-    }
-
-    private void show(CommandSession session, SwarmOperationRunner runner, RebalanceView view) {
-        if (options.output().json()) {
-            session.skep().context().out().println(JsonWriter.toJson(view.json()));
-        } else {
-            runner.print(view.text());
-        }
-    }
-
-    private boolean confirm(CommandSession session, String commandLine) {
-        if (!options.output().canPrompt()) {
-            throw new UserError(
-                    "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
-                            + commandLine);
-        }
-        return ConfirmationPrompt.requiringYes(session.skep().context(), "\nRebalance these services?")
-                .confirm(commandLine);
     }
 }

@@ -2,7 +2,7 @@ package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -21,10 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -35,10 +33,7 @@ import picocli.CommandLine.Option;
         name = "backup",
         description = {"Take an encrypted backup of the swarm.", "One manager's engine stops for a few seconds."},
         footer = "  skep swarm backup -out=swarm.backup")
-public final class SwarmBackupCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class SwarmBackupCommand extends TopologyCommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",

@@ -2,7 +2,7 @@ package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
@@ -11,6 +11,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.swarm.data.AnonymousVolumes;
 import io.skep.swarm.impact.RecoveryImpact;
 import io.skep.swarm.manager.LeaderlessSwarm;
@@ -19,12 +20,9 @@ import io.skep.swarm.recovery.InterruptedRecovery;
 import io.skep.swarm.recovery.RecoveryOperations;
 import io.skep.swarm.recovery.SurvivingManagers;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -38,11 +36,8 @@ import picocli.CommandLine.Option;
             "Without -disaster, only shows what it would do."
         },
         footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
-public final class SwarmRecoverCommand implements Callable<Integer> {
+public final class SwarmRecoverCommand extends TopologyCommand {
     private static final NextStep RECOVER = NextStep.skep("swarm", "recover", "-disaster");
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
 
     @Option(
             names = "--disaster",
@@ -54,16 +49,11 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> recover(
-                new SwarmOperationRunner(session, loaded), session.skep().invocation())));
+        return SwarmOperationRunner.run(options, (runner, _, state) -> recover(runner, state));
     }
 
-    private ExitCode recover(SwarmOperationRunner runner, String program) throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
-        RefreshResult refresh = runner.refresh(state.get());
+    private ExitCode recover(SwarmOperationRunner runner, State state) throws InterruptedException {
+        RefreshResult refresh = runner.refresh(state);
         try {
             return switch (Managers.find(refresh.context())) {
                 case Managers.SearchResult.Reached reached -> {
@@ -76,8 +66,8 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                             + reached.engine().host() + " became the only manager. These node entries"
                             + " still have to be removed: "
                             + String.join(", ", unfinished.get().staleManagers()) + ".");
-                    yield confirm(runner, state.get())
-                            ? execute(runner, state.get(), unfinished.get().host(), program)
+                    yield confirm(runner, state)
+                            ? execute(runner, state, unfinished.get().host())
                             : ExitCode.REFUSED;
                 }
                 case Managers.SearchResult.NoSwarm() -> {
@@ -92,11 +82,11 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                         Optional<LeaderlessSwarm> leaderless,
                         var nextSteps) -> {
                     if (leaderless.filter(LeaderlessSwarm::hasLostQuorum).isEmpty()) {
-                        throw new UserError(toSentence(reason), nextSteps);
+                        throw new UserError(Wording.sentence(reason), nextSteps);
                     }
                     SurvivingManagers survivors = SurvivingManagers.compare(refresh.context(), leaderless.get());
                     survivors.requireRecoverable(refresh.context(), leaderless.get());
-                    RecoveryImpact impact = RecoveryImpact.of(refresh.context(), state.get(), leaderless.get());
+                    RecoveryImpact impact = RecoveryImpact.of(refresh.context(), state, leaderless.get());
                     runner.print(describeRecovery(leaderless.get(), survivors)
                             + impact.describe(survivors.best().label()));
                     runner.warn(impact.warnings());
@@ -105,13 +95,11 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                             leaderless.get().responding().stream()
                                     .map(Address::host)
                                     .toList()));
-                    yield confirm(runner, state.get())
-                            ? execute(runner, state.get(), survivors.best(), program)
-                            : ExitCode.REFUSED;
+                    yield confirm(runner, state) ? execute(runner, state, survivors.best()) : ExitCode.REFUSED;
                 }
             };
         } catch (RemoteException e) {
-            throw new UserError(toSentence(String.valueOf(e.getMessage())), e);
+            throw new UserError(Wording.sentence(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -124,8 +112,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         if (autoApprove) {
             return true;
         }
-        ConfirmationPrompt prompt =
-                ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(skep().context(), state.topology());
         boolean confirmed =
                 options.output().canPrompt() && prompt.confirm(runner.commandLine(RECOVER) + " -auto-approve");
         if (!confirmed) {
@@ -135,20 +122,19 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         return confirmed;
     }
 
-    private ExitCode execute(SwarmOperationRunner runner, State state, Address host, String program)
-            throws InterruptedException {
+    private ExitCode execute(SwarmOperationRunner runner, State state, Address host) throws InterruptedException {
         List<Step> steps = RecoveryOperations.recoverySteps(state, host, runner.timestamp());
         Optional<ExitCode> failure = runner.execute(steps, RECOVER);
         if (failure.isEmpty()) {
-            runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `" + program
-                    + " apply`.");
+            runner.print("\nThe swarm now runs with one manager. To restore the other managers, run `"
+                    + skep().invocation() + " apply`.");
         }
         return failure.orElse(ExitCode.SUCCESS);
     }
 
     private static String describeRecovery(LeaderlessSwarm leaderless, SurvivingManagers survivors) {
         String survivor = survivors.best().label();
-        return toSentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n"
+        return Wording.sentence(leaderless.describe()) + "\n\n" + "Raft log positions of the reachable managers:\n"
                 + survivors.positionDescriptions().stream()
                         .map(position -> "  " + position + "\n")
                         .collect(Collectors.joining())
@@ -158,9 +144,5 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                 + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n"
                 + "\nChanges that the other managers accepted but did not replicate to " + survivor + " will be lost.\n"
                 + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n";
-    }
-
-    private static String toSentence(String message) {
-        return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1) + ".";
     }
 }

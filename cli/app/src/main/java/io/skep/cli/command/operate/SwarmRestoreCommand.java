@@ -4,9 +4,8 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
@@ -23,10 +22,8 @@ import io.skep.swarm.recovery.RestoreTarget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,10 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = "Restore the swarm from a backup onto one host.",
         footer = "  skep swarm restore swarm.backup -host=manager-1 -disaster")
-public final class SwarmRestoreCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class SwarmRestoreCommand extends TopologyCommand {
     @Parameters(paramLabel = "FILE", description = "The backup file.")
     private @Nullable Path file;
 
@@ -95,8 +89,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                                 RaftCommands.restoreArchivePath(destination.dataRoot()));
             }
             Entries nodeSpec = loaded.topology()
-                    .map(topology -> topology.resources().get(destination.host().node()))
-                    .map(Resource::spec)
+                    .map(topology -> topology.spec(destination.host().node()))
                     .orElse(Entries.NONE);
             List<Step> steps = RecoveryOperations.restoreSteps(
                     state.get(), destination.host(), nodeSpec, backup.metadata(), runner.timestamp());
@@ -120,8 +113,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
             runner.advise(resume);
             return false;
         }
-        ConfirmationPrompt prompt =
-                ConfirmationPrompt.requiringName(options.skep().context(), state.topology());
+        ConfirmationPrompt prompt = ConfirmationPrompt.requiringName(skep().context(), state.topology());
         boolean confirmed = autoApprove
                 || (options.output().canPrompt() && prompt.confirm(runner.commandLine(resume) + " -auto-approve"));
         if (!confirmed) {

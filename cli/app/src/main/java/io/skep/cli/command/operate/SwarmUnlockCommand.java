@@ -1,8 +1,7 @@
 package io.skep.cli.command.operate;
 
 import io.skep.cli.operation.SwarmOperationRunner;
-import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.refresh.HostAccess;
@@ -16,10 +15,7 @@ import io.skep.swarm.recovery.ManagerUnlocker;
 import io.skep.swarm.recovery.ManagerUnlocker.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /**
  * Implements {@code skep swarm unlock}, which unlocks autolocked managers with a key that the user saved. It is needed
@@ -29,26 +25,18 @@ import picocli.CommandLine.Mixin;
         name = "unlock",
         description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
         footer = "  skep swarm unlock")
-public final class SwarmUnlockCommand implements Callable<Integer> {
+public final class SwarmUnlockCommand extends TopologyCommand {
     private static final String KEY_VARIABLE = Autolock.KEY_VARIABLE;
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session ->
-                session.withTopology((_, loaded) -> unlock(session, new SwarmOperationRunner(session, loaded))));
+        return SwarmOperationRunner.run(options, (runner, _, state) -> unlock(runner, state));
     }
 
-    private static ExitCode unlock(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {
-        Optional<State> state = runner.loadState();
-        if (state.isEmpty()) {
-            return ExitCode.FAILED;
-        }
+    private ExitCode unlock(SwarmOperationRunner runner, State state) throws InterruptedException {
         // After a power cut, hosts may have other addresses than the state has.
-        HostAccess hosts = runner.hostAccess(runner.refresh(state.get()));
-        List<Outcome> outcomes = ManagerUnlocker.unlockAll(hosts, manager -> requireKey(session, manager));
+        HostAccess hosts = runner.hostAccess(runner.refresh(state));
+        List<Outcome> outcomes = ManagerUnlocker.unlockAll(hosts, this::requireKey);
         List<String> failures = new ArrayList<>();
         for (Outcome outcome : outcomes) {
             switch (outcome) {
@@ -66,7 +54,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         runner.print(
                 outcomes.stream().noneMatch(Outcome.Unlocked.class::isInstance)
                         ? "No manager is locked. There is nothing to do."
-                        : "Run `" + session.skep().invocation() + " status` to check the health of the swarm.");
+                        : "Run `" + skep().invocation() + " status` to check the health of the swarm.");
         return ExitCode.SUCCESS;
     }
 
@@ -77,8 +65,8 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
                 : List.of(NextStep.skep("apply"));
     }
 
-    private static String requireKey(CommandSession session, Address manager) {
-        String key = session.skep().environment().getOrDefault(KEY_VARIABLE, "");
+    private String requireKey(Address manager) {
+        String key = skep().environment().getOrDefault(KEY_VARIABLE, "");
         if (key.isBlank()) {
             throw new UserError(
                     manager.label() + " is locked, and " + KEY_VARIABLE + " is not set.", Autolock.UNLOCK_STEPS);

@@ -1,17 +1,15 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -25,10 +23,7 @@ import picocli.CommandLine.Option;
             "Uses the hosts of the topology in this directory, or discovers them from a manager's address."
         },
         footer = "  skep adopt -address=192.0.2.10 -user=admin")
-public final class AdoptCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class AdoptCommand extends TopologyCommand {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",

@@ -1,8 +1,8 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.report.ConfirmationPrompt;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.store.Leases;
@@ -10,12 +10,10 @@ import io.skep.plans.core.store.LockHolder;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.failure.UserError;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /**
  * Releases a stale state lock, such as one left by a crashed run. Also releases a lock that the backend's server holds.
@@ -27,11 +25,7 @@ import picocli.CommandLine.ParentCommand;
             "If the process that held the lock is still running, it can no longer write to the state."
         },
         footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
-public final class ForceUnlockCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class ForceUnlockCommand extends ChildCommand {
     @Parameters(paramLabel = "ID", description = "The lock ID, as printed by skep lock show.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String id;
@@ -44,7 +38,7 @@ public final class ForceUnlockCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Leases leases = BackendConfig.current(skep, variables.inputs(skep.directory()))
+        Leases leases = BackendConfig.current(skep(), variables.inputs(skep().directory()))
                 .store()
                 .leases();
         Optional<ServerLock> serverLock = leases.serverLock();
@@ -55,7 +49,7 @@ public final class ForceUnlockCommand implements Callable<Integer> {
                 leases.holder().filter(candidate -> candidate.record().id().equals(id));
         if (holder.isEmpty() && serverLock.isPresent()) {
             throw new UserError("No lock has the ID " + id + ". The server holds a lock: " + serverLock.get()
-                    + ". To release it, run: " + skep.invocation() + " force-unlock "
+                    + ". To release it, run: " + skep().invocation() + " force-unlock "
                     + serverLock.get().id());
         }
         if (holder.isPresent()) {
@@ -67,7 +61,7 @@ public final class ForceUnlockCommand implements Callable<Integer> {
             }
         }
         LockHolder released = leases.forceUnlock(id);
-        skep.context().out().println("Released the lock: " + released.record() + ".");
+        out().println("Released the lock: " + released.record() + ".");
         return ExitCode.SUCCESS.number();
     }
 
@@ -80,17 +74,17 @@ public final class ForceUnlockCommand implements Callable<Integer> {
         if (leases.serverLock().filter(lock::equals).isPresent()) {
             throw new UserError("The server did not release its lock: " + lock + ". Remove the lock on the server.");
         }
-        skep.context().out().println("Released the server's lock: " + lock + ".");
+        out().println("Released the server's lock: " + lock + ".");
         return ExitCode.SUCCESS.number();
     }
 
     private boolean confirm(String lockDescription) {
         if (force
-                || ConfirmationPrompt.requiringYes(skep.context(), lockDescription + "\nForce-unlock the state?")
+                || ConfirmationPrompt.requiringYes(skep().context(), lockDescription + "\nForce-unlock the state?")
                         .confirm("skep force-unlock -force " + id)) {
             return true;
         }
-        skep.context().out().println("Canceled. Nothing was changed.");
+        out().println("Canceled. Nothing was changed.");
         return false;
     }
 }

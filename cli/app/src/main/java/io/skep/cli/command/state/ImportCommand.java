@@ -3,7 +3,7 @@ package io.skep.cli.command.state;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.config.Topology;
@@ -15,9 +15,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Brings one existing resource under skep's management, without changing it. */
@@ -25,10 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {"Bring an existing resource under skep's management.", "The resource itself is not changed."},
         footer = "  skep import service.web web")
-public final class ImportCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class ImportCommand extends TopologyCommand {
     @Parameters(
             index = "0",
             paramLabel = "ADDRESS",

@@ -1,8 +1,7 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
@@ -16,24 +15,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows who holds the state lock, without waiting for it. */
 @Command(
         name = "show",
         description = "Show the lock holder and whether it is still running.",
         footer = "  skep lock show -json")
-public final class LockShowCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class LockShowCommand extends ChildCommand {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
@@ -42,12 +34,11 @@ public final class LockShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        SkepCommand skep = RootCommand.of(spec);
-        Leases leases = BackendConfig.current(skep, variables.inputs(skep.directory()))
+        Leases leases = BackendConfig.current(skep(), variables.inputs(skep().directory()))
                 .store()
                 .leases();
         Optional<LockHolder> holder = leases.holder();
-        Optional<ServerLock> serverLock = serverLock(leases, skep);
+        Optional<ServerLock> serverLock = serverLock(leases);
         if (json) {
             Map<String, Object> document = toJson(holder, leases);
             serverLock.ifPresent(lock -> document.put(
@@ -57,13 +48,13 @@ public final class LockShowCommand implements Callable<Integer> {
                             .with("operation", lock.operation())
                             .with("user", lock.user())
                             .with("since", lock.since())));
-            skep.context().out().println(JsonWriter.toJson(document));
+            out().println(JsonWriter.toJson(document));
         } else {
             List<String> parts = Stream.concat(
                             holder.map(current -> describe(current, leases)).stream(),
-                            serverLock.map(lock -> describe(lock, skep)).stream())
+                            serverLock.map(this::describe).stream())
                     .toList();
-            skep.context().out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
+            out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
         }
         return ExitCode.SUCCESS.number();
     }
@@ -72,21 +63,21 @@ public final class LockShowCommand implements Callable<Integer> {
      * Returns the lock that the backend's server holds, which is separate from skep's lease. If the query fails, prints
      * a warning and returns empty. Unlike reading the lease, this query needs write access.
      */
-    private static Optional<ServerLock> serverLock(Leases leases, SkepCommand skep) {
+    private Optional<ServerLock> serverLock(Leases leases) {
         try {
             return leases.serverLock();
         } catch (UserError e) {
-            skep.context().err().println("Warning: Cannot check the server's own lock. " + e.getMessage());
+            err().println("Warning: Cannot check the server's own lock. " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static String describe(ServerLock lock, SkepCommand skep) {
+    private String describe(ServerLock lock) {
         return "The server holds a lock: " + lock + ".\n"
                 + (lock.isHolderDead()
                         ? "That process has ended, so the next command on this machine releases it. To release it now, run: "
                         : "No run can write until it is released. If that run has ended, run: ")
-                + skep.invocation() + " force-unlock " + lock.id();
+                + skep().invocation() + " force-unlock " + lock.id();
     }
 
     private static String describe(LockHolder holder, Leases leases) {

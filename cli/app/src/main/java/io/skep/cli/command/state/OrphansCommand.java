@@ -4,7 +4,7 @@ import io.skep.cli.context.OtherWorkspaces;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.OrphansView;
@@ -21,10 +21,8 @@ import io.skep.plans.text.Wording;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -38,10 +36,7 @@ import picocli.CommandLine.Option;
             "They belong to a lost state, or to the state of another directory."
         },
         footer = "  skep orphans")
-public final class OrphansCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class OrphansCommand extends TopologyCommand {
     @Option(
             names = "--destroy",
             paramLabel = "LINEAGE",

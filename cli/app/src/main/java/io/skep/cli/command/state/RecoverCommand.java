@@ -4,7 +4,7 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.OtherWorkspaces;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.apply.RecoverOperation;
@@ -16,10 +16,8 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.SalvageResult;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Rebuilds a damaged, partially written or lost state from its readable parts and from the real infrastructure. */
@@ -30,10 +28,7 @@ import picocli.CommandLine.Option;
             "Reads what remains of the state, refreshes the real resources, and asks before writing."
         },
         footer = "  skep recover -dry-run")
-public final class RecoverCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class RecoverCommand extends TopologyCommand {
     @Option(
             names = "--generation",
             paramLabel = "N",
@@ -73,9 +68,8 @@ public final class RecoverCommand implements Callable<Integer> {
                     .isEmpty()) {
                 // The recovered lineage did not come from this workspace's state, so it may belong to another workspace
                 // that is still in use.
-                OtherWorkspaces.of(options.skep(), options.variableInputs())
-                        .requireUnowned(
-                                recovery.state().lineage(), options.skep().invocation());
+                OtherWorkspaces.of(skep(), options.variableInputs())
+                        .requireUnowned(recovery.state().lineage(), skep().invocation());
             }
             return write(store, salvaged, recovery);
         }
@@ -99,7 +93,7 @@ public final class RecoverCommand implements Callable<Integer> {
             print(
                     "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label "
                             + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: "
-                            + options.skep().invocation() + " recover -lineage=LINEAGE");
+                            + skep().invocation() + " recover -lineage=LINEAGE");
             return ExitCode.SUCCESS;
         } else if (salvaged.intact() && recovery.adopted().isEmpty()) {
             print(
@@ -110,21 +104,19 @@ public final class RecoverCommand implements Callable<Integer> {
             return ExitCode.SUCCESS;
         }
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
-                options.skep().context(),
-                "\nReplace the current state with this state of " + resourceCount + " resources?");
+                skep().context(), "\nReplace the current state with this state of " + resourceCount + " resources?");
         if (!autoApprove
-                && !(options.output().canPrompt()
-                        && prompt.confirm(options.skep().invocation() + " recover -auto-approve"))) {
+                && !(options.output().canPrompt() && prompt.confirm(skep().invocation() + " recover -auto-approve"))) {
             print("Canceled. Nothing was written.");
             return ExitCode.FAILED;
         }
         State written = store.supersede(recovery.state());
         print("Wrote a state with " + resourceCount + " resources and serial " + written.serial() + ". Run `"
-                + options.skep().invocation() + " plan` to compare it with the real infrastructure.");
+                + skep().invocation() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;
     }
 
     private void print(String line) {
-        options.skep().context().out().println(line);
+        out().println(line);
     }
 }

@@ -1,15 +1,11 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.store.Generations.Generation;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Lists the state's generations, which are the versions of it that the backend has kept. */
 @Command(
@@ -19,19 +15,14 @@ import picocli.CommandLine.Spec;
             "To restore one, run skep recover -generation=N."
         },
         footer = "  skep state generations")
-public final class StateGenerationsCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class StateGenerationsCommand extends ChildCommand {
     @Override
     public Integer call() {
-        SkepCommand skep = RootCommand.of(spec);
-        List<Generation> generations = skep.store().generations().list();
+        List<Generation> generations = skep().store().generations().list();
         if (generations.isEmpty()) {
-            skep.context().out().println("No state exists yet.");
+            out().println("No state exists yet.");
         }
-        generations.forEach(generation -> skep.context().out().println(describe(generation)));
+        generations.forEach(generation -> out().println(describe(generation)));
         return ExitCode.SUCCESS.number();
     }
 

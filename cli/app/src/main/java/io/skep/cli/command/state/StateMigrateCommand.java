@@ -4,6 +4,7 @@ import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.session.BackendOptions;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.Backends;
 import io.skep.plans.backends.local.LocalStateStore;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
             "The backend is configured in skep { state { ... } }."
         },
         footer = "  skep state migrate")
-public final class StateMigrateCommand implements Callable<Integer> {
+public final class StateMigrateCommand extends ChildCommand {
 
     @Mixin
     private final BackendOptions options = new BackendOptions();

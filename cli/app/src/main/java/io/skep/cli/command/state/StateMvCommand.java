@@ -1,35 +1,26 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.LockOptions;
-import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateAddresses;
 import io.skep.plans.core.state.StateMove;
 import io.skep.plans.resource.Address;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Moves resources to another address in the state. The real resources are not changed. */
 @Command(
         name = "mv",
         description = "Move a resource to another address in the state.",
         footer = "  skep state mv service.web service.front")
-public final class StateMvCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class StateMvCommand extends ChildCommand {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
@@ -52,17 +43,16 @@ public final class StateMvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = RootCommand.of(spec);
-        PrintWriter out = skep.context().out();
+
         Map<Address, Address> moves = new LinkedHashMap<>();
-        StateUpdate.apply(skep, lock, "state mv " + from + " " + to, dryRun, state -> {
+        StateUpdate.apply(skep(), lock, "state mv " + from + " " + to, dryRun, state -> {
             StateMove move = planMove(StateAddresses.parse(from), StateAddresses.parse(to), state);
             moves.putAll(move.moves());
             return move.state();
         });
         moves.forEach((source, destination) ->
-                out.println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
-        out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by"
+                out().println((dryRun ? "Would move " : "Moved ") + source + " to " + destination));
+        out().println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by"
                 + " resource address may not find a moved host.");
         return ExitCode.SUCCESS.number();
     }

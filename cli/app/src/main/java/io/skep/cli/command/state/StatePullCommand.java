@@ -1,19 +1,15 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.operation.StateUpdate;
-import io.skep.cli.session.RootCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Prints the whole state as one JSON document. */
 @Command(
@@ -23,23 +19,18 @@ import picocli.CommandLine.Spec;
             "skep state push reads this format. Sensitive values appear only as salted hashes, and generated keys are encrypted. The secrets of providers' resources appear in full."
         },
         footer = "  skep state pull")
-public final class StatePullCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class StatePullCommand extends ChildCommand {
     @Override
     public Integer call() {
-        SkepCommand skep = RootCommand.of(spec);
-        BackendStateStore store = skep.store();
+        BackendStateStore store = skep().store();
         State state = store.load().orElseThrow(StateUpdate::noStateError);
-        store.warnings().forEach(warning -> skep.context().err().println("Warning: " + warning));
+        store.warnings().forEach(warning -> err().println("Warning: " + warning));
         String snapshot = new String(store.codec().withoutEncryption().snapshot(state), StandardCharsets.UTF_8);
-        skep.context()
+        skep().context()
                 .dataOut()
                 .print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
-        skep.context().out().flush();
-        Workspaces.warnOfOthers(skep, List.of(), "state pull");
+        out().flush();
+        Workspaces.warnOfOthers(skep(), List.of(), "state pull");
         return ExitCode.SUCCESS.number();
     }
 }

@@ -1,10 +1,9 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.LockOptions;
-import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.keys.PulledState;
@@ -17,24 +16,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Replaces the state with a document that {@code state pull} printed. */
 @Command(
         name = "push",
         description = "Replace the state with the output of state pull.",
         footer = "  skep state push state.json")
-public final class StatePushCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class StatePushCommand extends ChildCommand {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
@@ -47,16 +39,15 @@ public final class StatePushCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = RootCommand.of(spec);
-        BackendConfig backend = skep.backend();
+        BackendConfig backend = skep().backend();
         BackendStateStore store = backend.store();
         String name = file.equals("-") ? "standard input" : file;
-        PulledState document = PulledState.parse(readDocument(skep));
+        PulledState document = PulledState.parse(readDocument());
         State pushed =
                 store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
         backend.requireCanStore(pushed);
         try (StateLock _ = lock.acquire(store, "state push")) {
-            boolean noLocalState = store instanceof LocalStateStore && !LocalStateStore.exists(skep.dataDirectory());
+            boolean noLocalState = store instanceof LocalStateStore && !LocalStateStore.exists(skep().dataDirectory());
             if (!force && !noLocalState) {
                 store.load()
                         .filter(current -> !current.isNeverApplied())
@@ -66,12 +57,10 @@ public final class StatePushCommand implements Callable<Integer> {
                     .ifPresent(exported ->
                             store.keys().ifPresent(keys -> keys.importKeys(exported, "encrypted_keys in " + name)));
             State written = store.supersede(pushed);
-            skep.context()
-                    .out()
-                    .println("Pushed the state, with " + written.resourceCount() + " resources and serial "
-                            + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
+            out().println("Pushed the state, with " + written.resourceCount() + " resources and serial "
+                    + written.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
-        Workspaces.warnOfOthers(skep, List.of(), "state push FILE");
+        Workspaces.warnOfOthers(skep(), List.of(), "state push FILE");
         return ExitCode.SUCCESS.number();
     }
 
@@ -93,11 +82,11 @@ public final class StatePushCommand implements Callable<Integer> {
         });
     }
 
-    private byte[] readDocument(SkepCommand skep) {
+    private byte[] readDocument() {
         try {
             return file.equals("-")
-                    ? UserFiles.readStored(skep.context().in())
-                    : UserFiles.readStored(skep.directory().resolve(file));
+                    ? UserFiles.readStored(skep().context().in())
+                    : UserFiles.readStored(skep().directory().resolve(file));
         } catch (IOException e) {
             throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }

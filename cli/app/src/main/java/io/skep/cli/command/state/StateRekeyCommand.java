@@ -3,6 +3,7 @@ package io.skep.cli.command.state;
 import io.skep.cli.context.BackendConfig;
 import io.skep.cli.operation.StateUpdate;
 import io.skep.cli.session.BackendOptions;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.state.State;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
             "Run it after changing the key, or after turning encryption on. Covers all generations."
         },
         footer = "  skep state rekey")
-public final class StateRekeyCommand implements Callable<Integer> {
+public final class StateRekeyCommand extends ChildCommand {
     @Mixin
     private final BackendOptions options = new BackendOptions();
 

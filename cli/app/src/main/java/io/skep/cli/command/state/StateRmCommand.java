@@ -1,9 +1,8 @@
 package io.skep.cli.command.state;
 
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.LockOptions;
-import io.skep.cli.session.RootCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
@@ -14,24 +13,17 @@ import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes resources from the state. The real resources are not changed. */
 @Command(
         name = "rm",
         description = "Remove a resource from the state without destroying it.",
         footer = "  skep state rm service.web")
-public final class StateRmCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private CommandSpec spec;
-
+public final class StateRmCommand extends ChildCommand {
     @Mixin
     private final LockOptions lock = new LockOptions();
 
@@ -46,9 +38,8 @@ public final class StateRmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        SkepCommand skep = RootCommand.of(spec);
         TreeSet<Address> matched = new TreeSet<>();
-        StateUpdate.apply(skep, lock, "state rm " + String.join(" ", addresses), dryRun, state -> {
+        StateUpdate.apply(skep(), lock, "state rm " + String.join(" ", addresses), dryRun, state -> {
             addresses.forEach(argument -> matched.addAll(StateAddresses.resolve(argument, state)));
             State after = state;
             for (Address address : matched) {
@@ -66,15 +57,11 @@ public final class StateRmCommand implements Callable<Integer> {
             }
             return after;
         });
-        matched.forEach(address -> skep.context().out().println((dryRun ? "Would remove " : "Removed ") + address));
-        skep.context()
-                .out()
-                .println(
+        matched.forEach(address -> out().println((dryRun ? "Would remove " : "Removed ") + address));
+        out().println(
                         "No real resource was changed. The next apply manages a removed resource again if it is still in the topology.");
         if (matched.stream().anyMatch(address -> Kinds.isProviderResource(address.kind()))) {
-            skep.context()
-                    .out()
-                    .println(
+            out().println(
                             "A provider cannot find its resource again, and creates another unless you run `skep import` first.");
         }
         return ExitCode.SUCCESS.number();

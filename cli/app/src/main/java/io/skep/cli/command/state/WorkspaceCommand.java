@@ -1,11 +1,9 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.BackendConfig;
-import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.Workspaces;
 import io.skep.cli.session.CommandGroup;
 import io.skep.cli.session.LockOptions;
-import io.skep.cli.session.RootCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.backends.remote.StateOwner;
@@ -70,10 +68,9 @@ public final class WorkspaceCommand extends CommandGroup {
                     boolean force,
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
-        SkepCommand skep = RootCommand.of(spec);
         Workspaces workspaces = force
-                ? Workspaces.of(skep, variables.inputs(skep.directory()))
-                : workspace.isDefault() ? Workspaces.local(skep) : workspaces(variables);
+                ? Workspaces.of(skep(), variables.inputs(skep().directory()))
+                : workspace.isDefault() ? Workspaces.local(skep()) : workspaces(variables);
         workspaces.owner(workspace).ifPresent(force ? StateOwner::takeOver : StateOwner::beforeRequest);
         if (!orCreate && !workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `"
@@ -97,13 +94,12 @@ public final class WorkspaceCommand extends CommandGroup {
             @Mixin LockOptions lock,
             @Mixin VariableOptions variables)
             throws InterruptedException {
-        SkepCommand skep = RootCommand.of(spec);
         Workspace workspace = workspaceNamed(name);
         if (workspace.isDefault()) {
             throw new UserError("The workspace \"default\" cannot be deleted.");
         }
-        List<VariableInput> inputs = variables.inputs(skep.directory());
-        Workspaces workspaces = Workspaces.of(skep, inputs);
+        List<VariableInput> inputs = variables.inputs(skep().directory());
+        Workspaces workspaces = Workspaces.of(skep(), inputs);
         if (!workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" does not exist.");
         }
@@ -117,7 +113,7 @@ public final class WorkspaceCommand extends CommandGroup {
             return ExitCode.SUCCESS.number();
         }
         BackendStateStore store =
-                BackendConfig.forWorkspace(workspace, skep, inputs).store();
+                BackendConfig.forWorkspace(workspace, skep(), inputs).store();
         Runnable check = force ? () -> {} : () -> requireEmpty(store, name);
         if (lock.isLockEnabled()) {
             store.delete("workspace delete", lock.timeout(), check);
@@ -135,17 +131,16 @@ public final class WorkspaceCommand extends CommandGroup {
         if (resourceCount > 0) {
             throw new UserError("Workspace \"" + name + "\" still has " + resourceCount
                     + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " "
-                    + RootCommand.of(spec).invocation() + " destroy`, or use -force to leave them running unmanaged.");
+                    + skep().invocation() + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
     private Workspaces workspaces(VariableOptions variables) {
-        SkepCommand skep = RootCommand.of(spec);
-        return Workspaces.ofBackendOrLocal(skep, variables.inputs(skep.directory()));
+        return Workspaces.ofBackendOrLocal(skep(), variables.inputs(skep().directory()));
     }
 
     private void switchTo(Workspace workspace, Workspaces workspaces) {
-        String override = RootCommand.of(spec).context().environment().getOrDefault(Workspace.VARIABLE, "");
+        String override = skep().context().environment().getOrDefault(Workspace.VARIABLE, "");
         if (!override.isEmpty()) {
             throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "="
                     + override + ". Unset it to select another workspace.");
@@ -156,7 +151,7 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private Workspace current() {
-        return RootCommand.of(spec).workspace();
+        return skep().workspace();
     }
 
     private Workspace workspaceNamed(String name) {
@@ -164,11 +159,11 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private String commandLine(String args) {
-        return RootCommand.of(spec).invocation() + " workspace " + args;
+        return skep().invocation() + " workspace " + args;
     }
 
     private void print(String line) {
-        RootCommand.of(spec).context().out().println(line);
-        RootCommand.of(spec).context().out().flush();
+        out().println(line);
+        out().flush();
     }
 }

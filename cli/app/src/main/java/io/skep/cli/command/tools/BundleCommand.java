@@ -1,13 +1,10 @@
 package io.skep.cli.command.tools;
 
-import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.provision.bundle.BundleBuilder;
@@ -25,12 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Packs the engine and the images that air-gapped hosts need into one file. Contacts no host. */
 @Command(
@@ -40,11 +35,7 @@ import picocli.CommandLine.ParentCommand;
             "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."
         },
         footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")
-public final class BundleCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class BundleCommand extends ChildCommand {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
@@ -80,7 +71,7 @@ public final class BundleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Optional<Topology> topology = loadTopology();
+        Optional<Topology> topology = loadTopology(variables);
         if (topology.isEmpty()) {
             return ExitCode.FAILED.number();
         }
@@ -89,16 +80,16 @@ public final class BundleCommand implements Callable<Integer> {
                 .forEach(address ->
                         print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
         SortedSet<String> imageNames = required.withAdditional(images).names();
-        Path file = skep.directory().resolve(outputFile);
+        Path file = skep().directory().resolve(outputFile);
         BundleManifest manifest = new BundleBuilder(
                         file,
                         selectEngine(imageNames.isEmpty()),
                         imageNames,
-                        Optional.ofNullable(restic).map(skep.directory()::resolve))
+                        Optional.ofNullable(restic).map(skep().directory()::resolve))
                 .build(LocalPrograms.system(this::print));
         print("Wrote %s (%s): %s and %d %s for %s."
                 .formatted(
-                        skep.displayPath(file),
+                        skep().displayPath(file),
                         formatSize(file),
                         manifest.engine()
                                 .map(part -> "the engine from " + part.name())
@@ -118,11 +109,11 @@ public final class BundleCommand implements Callable<Integer> {
             throw new UserError(
                     "-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
         } else if (archive != null) {
-            return new EngineSelection.Archive(skep.directory().resolve(archive));
+            return new EngineSelection.Archive(skep().directory().resolve(archive));
         } else if (packages != null) {
             return packages.isEmpty()
                     ? new EngineSelection.DownloadedPackages()
-                    : new EngineSelection.Packages(skep.directory().resolve(packages));
+                    : new EngineSelection.Packages(skep().directory().resolve(packages));
         } else if (hasNoImages) {
             throw new UserError(
                     "There is nothing to bundle: no service uses an image. To bundle an engine, use -archive or -packages.");
@@ -130,18 +121,8 @@ public final class BundleCommand implements Callable<Integer> {
         return new EngineSelection.None();
     }
 
-    private Optional<Topology> loadTopology() {
-        CommandContext context = skep.context();
-        LoadedTopology loaded =
-                LoadedTopology.read(skep, context.components().get(), variables.inputs(skep.directory()));
-        DiagnosticRenderer renderer = new DiagnosticRenderer(
-                loaded.sources(), context.terminal().apply(false).style().diagnosticStyle(), 78);
-        loaded.problems().forEach(problem -> context.err().println(renderer.render(problem)));
-        return loaded.topology();
-    }
-
     private void print(String line) {
-        PrintWriter writer = skep.context().out();
+        PrintWriter writer = out();
         writer.println(line);
         writer.flush();
     }

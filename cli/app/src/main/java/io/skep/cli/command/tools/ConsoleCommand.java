@@ -1,7 +1,7 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
@@ -27,10 +27,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 /**
  * Implements {@code skep console}, which evaluates one expression per line against the topology and the state, without
@@ -41,28 +39,24 @@ import picocli.CommandLine.ParentCommand;
         name = "console",
         description = {"Evaluate expressions interactively.", "Reads one expression per line from standard input."},
         footer = "  skep console -var workers=5")
-public final class ConsoleCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class ConsoleCommand extends ChildCommand {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
     @Override
     public Integer call() throws IOException {
-        CommandContext context = skep.context();
+        CommandContext context = skep().context();
         Terminal terminal = context.terminal().apply(false);
         DiagnosticRenderer renderer =
                 new DiagnosticRenderer(Sources.NONE, terminal.style().diagnosticStyle(), 78);
         Diagnostics diagnostics = new Diagnostics();
         ExpressionSession expressions = new TopologyReader(
-                        context.components().get().blocks(), skep.environment(), diagnostics)
-                .withProviders(skep.providerCatalog())
-                .expressionSession(skep.directory(), variables.inputs(skep.directory()));
+                        context.components().get().blocks(), skep().environment(), diagnostics)
+                .withProviders(skep().providerCatalog())
+                .expressionSession(skep().directory(), variables.inputs(skep().directory()));
         diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
         boolean failed = diagnostics.hasErrors();
-        Optional<State> state = skep.state();
+        Optional<State> state = skep().state();
         printPrompt(terminal);
         BufferedReader lines = UserFiles.reader(context.in());
         for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
@@ -76,14 +70,14 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     private void printPrompt(Terminal terminal) {
         if (terminal.interactiveInput()) {
-            skep.context().out().print("> ");
-            skep.context().out().flush();
+            out().print("> ");
+            out().flush();
         }
     }
 
     private boolean printResult(
             ExpressionSession.EvaluationResult result, Optional<State> state, DiagnosticRenderer renderer) {
-        PrintWriter err = skep.context().err();
+        PrintWriter err = err();
         for (Diagnostic diagnostic : result.diagnostics()) {
             err.println(renderer.render(diagnostic));
         }
@@ -93,8 +87,8 @@ public final class ConsoleCommand implements Callable<Integer> {
         err.flush();
         result.value()
                 .map(value -> resolveFromState(value, state))
-                .ifPresent(value -> skep.context().out().println(OutputView.renderValue(value)));
-        skep.context().out().flush();
+                .ifPresent(value -> out().println(OutputView.renderValue(value)));
+        out().flush();
         return result.value().isPresent();
     }
 
@@ -107,7 +101,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             return value;
         }
         ExpressionResolver resolver = new ExpressionResolver(
-                (address, name) -> findOutput(state.get(), address, name), Map.of(), Functions.in(skep.directory()));
+                (address, name) -> findOutput(state.get(), address, name), Map.of(), Functions.in(skep().directory()));
         try {
             return resolver.resolve(value);
         } catch (UserError _) {

@@ -1,6 +1,6 @@
 package io.skep.cli.command.tools;
 
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.FieldsView;
 import io.skep.plans.core.config.BlockType;
@@ -13,11 +13,9 @@ import io.skep.plans.text.value.NameSuggester;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Describes the blocks and fields of a topology. Contacts no host, and reads the topology only to describe its providers. */
 @Command(
@@ -30,11 +28,7 @@ import picocli.CommandLine.ParentCommand;
             "  skep explain data.local_file",
             "  skep explain provider.aws"
         })
-public final class ExplainCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class ExplainCommand extends ChildCommand {
     @Parameters(
             arity = "0..1",
             defaultValue = "",
@@ -46,17 +40,17 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<BlockType> blocks = skep.context().components().get().blocks();
-        skep.context().out().println(path.isEmpty() ? renderBlockList(blocks) : explain(blocks));
-        skep.context().out().flush();
+        List<BlockType> blocks = skep().context().components().get().blocks();
+        out().println(path.isEmpty() ? renderBlockList(blocks) : explain(blocks));
+        out().flush();
         return ExitCode.SUCCESS.number();
     }
 
     private String renderBlockList(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
-        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.invocation()
+        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep().invocation()
                 + " explain " + names.getFirst() + "\nTo list what the topology's providers offer, run: "
-                + skep.invocation() + " explain resource (or data, or provider)";
+                + skep().invocation() + " explain resource (or data, or provider)";
     }
 
     private String explain(List<BlockType> blocks) {
@@ -68,7 +62,7 @@ public final class ExplainCommand implements Callable<Integer> {
             return explain(own.get().schema(), segments, 1, true);
         }
         Optional<ProviderReference> providers =
-                Optional.of(first).filter(ProviderReference::covers).map(_ -> new ProviderReference(skep));
+                Optional.of(first).filter(ProviderReference::covers).map(_ -> new ProviderReference(skep()));
         if (providers.isPresent() && !Kinds.isProviderResource(first)) {
             return segments.size() == 1
                     ? providers.get().list(first)
@@ -116,7 +110,7 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private FieldsView view() {
-        return new FieldsView(path, skep.invocation());
+        return new FieldsView(path, skep().invocation());
     }
 
     private static List<String> names(Schema schema) {

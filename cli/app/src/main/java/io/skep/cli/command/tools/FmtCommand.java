@@ -1,6 +1,6 @@
 package io.skep.cli.command.tools;
 
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.diff.UnifiedDiff;
@@ -9,7 +9,6 @@ import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.FormatTargets;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.SourceFile;
@@ -18,13 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Formats topology and variable files, changing only white space. A file with a syntax error is left unchanged. */
 @Command(
@@ -34,12 +31,8 @@ import picocli.CommandLine.ParentCommand;
             "Changes only white space. Also formats a *.tf file that is named, or is in a module that the topology calls."
         },
         footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
-public final class FmtCommand implements Callable<Integer> {
+public final class FmtCommand extends ChildCommand {
     private static final String STDIN = "-";
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
 
     @Parameters(
             arity = "0..*",
@@ -91,10 +84,10 @@ public final class FmtCommand implements Callable<Integer> {
             }
             formatStandardInput();
         } else {
-            FormatTargets.find(skep.directory(), targets, recursive, this::isInModule)
+            FormatTargets.find(skep().directory(), targets, recursive, this::isInModule)
                     .forEach(this::formatFile);
         }
-        skep.context().out().flush();
+        out().flush();
         ExitCode exit = hasErrors ? ExitCode.FAILED : check && hasUnformatted ? ExitCode.UNFORMATTED : ExitCode.SUCCESS;
         return exit.number();
     }
@@ -103,17 +96,17 @@ public final class FmtCommand implements Callable<Integer> {
     private boolean isInModule(Path file) {
         if (topologyFiles == null) {
             TopologyReader reader = new TopologyReader(
-                    skep.context().components().get().blocks(), skep.environment(), new Diagnostics());
-            reader.readModules(skep.directory());
+                    skep().context().components().get().blocks(), skep().environment(), new Diagnostics());
+            reader.readModules(skep().directory());
             topologyFiles = reader.files().stream()
-                    .map(read -> skep.directory().resolve(read.name()).normalize())
+                    .map(read -> skep().directory().resolve(read.name()).normalize())
                     .collect(Collectors.toSet());
         }
         return topologyFiles.contains(file);
     }
 
     private void formatStandardInput() {
-        SourceFile source = FormatTargets.read(skep.context().in());
+        SourceFile source = FormatTargets.read(skep().context().in());
         Optional<String> formatted = formattedTextOrReportErrors(FormatTargets.format(source));
         if (formatted.isEmpty()) {
             return;
@@ -122,12 +115,12 @@ public final class FmtCommand implements Callable<Integer> {
         if (diff) {
             printDiff(source.name(), source.text(), formatted.get());
         } else if (!check) {
-            skep.context().dataOut().print(formatted.get());
+            skep().context().dataOut().print(formatted.get());
         }
     }
 
     private void formatFile(Path path) {
-        String name = skep.displayPath(path).toString();
+        String name = skep().displayPath(path).toString();
         FormatTargets.FormattedFile outcome = FormatTargets.format(path, name);
         Optional<String> formatted =
                 formattedTextOrReportErrors(outcome).filter(text -> !text.equals(outcome.original()));
@@ -136,7 +129,7 @@ public final class FmtCommand implements Callable<Integer> {
         }
         hasUnformatted = true;
         if (list) {
-            skep.context().out().println(name);
+            out().println(name);
         }
         if (diff) {
             printDiff(name, outcome.original(), formatted.get());
@@ -152,20 +145,20 @@ public final class FmtCommand implements Callable<Integer> {
             // The lines of a variable file may contain secrets.
             boolean showSource = !outcome.source().name().endsWith(FormatTargets.VARIABLES_EXTENSION);
             Sources sources = name -> showSource ? Optional.of(outcome.source()) : Optional.empty();
-            DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style().diagnosticStyle(), 78);
-            for (Diagnostic problem : outcome.problems()) {
-                skep.context().err().println(renderer.render(showSource ? problem : problem.redacted()));
-            }
-            skep.context().err().flush();
+            List<Diagnostic> problems = outcome.problems().stream()
+                    .map(problem -> showSource ? problem : problem.redacted())
+                    .toList();
+            skep().context().printDiagnostics(problems, sources, noColor);
+            err().flush();
         }
         return outcome.formatted();
     }
 
     private void printDiff(String name, String before, String after) {
-        skep.context().dataOut().print(UnifiedDiff.of(name, before, after, style()));
+        skep().context().dataOut().print(UnifiedDiff.of(name, before, after, style()));
     }
 
     private AnsiStyle style() {
-        return skep.context().terminal().apply(noColor).style();
+        return skep().context().terminal().apply(noColor).style();
     }
 }

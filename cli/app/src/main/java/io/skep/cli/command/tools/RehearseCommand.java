@@ -8,7 +8,7 @@ import io.skep.cli.rehearsal.RehearsalReport;
 import io.skep.cli.report.Reporter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.RehearsalView;
@@ -25,10 +25,7 @@ import io.skep.plans.remote.RemoteException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Tries the pending change on a throwaway copy of the cluster. The real cluster and its state are only read. */
@@ -39,10 +36,7 @@ import picocli.CommandLine.Option;
             "Builds the copy from the state, on lab hosts, and exits as apply did on the copy. The real cluster is only read."
         },
         footer = {"  skep rehearse", "  skep rehearse -simulated"})
-public final class RehearseCommand implements Callable<Integer> {
-
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
+public final class RehearseCommand extends TopologyCommand {
 
     @Option(
             names = "--simulated",
@@ -72,7 +66,7 @@ public final class RehearseCommand implements Callable<Integer> {
     private ExitCode plan(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
         Optional<State> stored = session.store().load();
-        State state = stored.orElseGet(() -> new State("", 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
+        State state = stored.orElseGet(() -> State.empty("", topology.name()));
         Optional<Plan> plan = stored.isPresent()
                 ? session.plan(topology, loaded, false)
                 : session.planWithoutState(topology, loaded, state);

@@ -1,32 +1,25 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.report.CompositeTestReporter;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
 import io.skep.cli.report.JunitTestReporter;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.testrunner.TestFileRunner;
 import io.skep.cli.testrunner.TestReporter;
-import io.skep.cli.testrunner.TestSuiteRunner;
 import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.progress.JsonProgress;
-import io.skep.plans.core.plan.Plan;
 import io.skep.plans.testing.TestFiles;
-import io.skep.plans.text.eval.function.JsonDecoder;
-import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Runs the topology's test files against simulated infrastructure. Contacts no host and does not change the state. */
 @Command(
@@ -36,11 +29,7 @@ import picocli.CommandLine.ParentCommand;
             "Tests never use real hosts, regardless of the topology's drivers, and providers are mocked. Exits with 1 if a test fails."
         },
         footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
-public final class TestCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class TestCommand extends ChildCommand {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
@@ -72,14 +61,13 @@ public final class TestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         TestReporter reporter = createReporter();
-        TestFiles testFiles = TestFiles.read(skep.directory(), directory, filters);
+        TestFiles testFiles = TestFiles.read(skep().directory(), directory, filters);
         reporter.invalidFiles(testFiles.problems().list(), testFiles.sources());
         if (testFiles.problems().hasErrors()) {
             return ExitCode.FAILED.number();
         }
-        boolean success = new TestSuiteRunner(
-                        skep, variables.inputs(skep.directory()), reporter, TestCommand::planValue)
-                .run(testFiles.files())
+        boolean success = TestFileRunner.runAll(
+                        testFiles.files(), skep(), variables.inputs(skep().directory()), reporter, PlanJson::toValue)
                 .isSuccess();
         return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
     }
@@ -90,11 +78,12 @@ public final class TestCommand implements Callable<Integer> {
                 : new CompositeTestReporter(List.of(
                         consoleReporter(),
                         new JunitTestReporter(
-                                skep.directory().resolve(junit), skep.context().redactor())));
+                                skep().directory().resolve(junit),
+                                skep().context().redactor())));
     }
 
     private TestReporter consoleReporter() {
-        CommandContext context = skep.context();
+        CommandContext context = skep().context();
         return json
                 ? new JsonTestReporter(new JsonProgress(context.out(), context.clock()::now), verbose)
                 : new HumanTestReporter(
@@ -103,9 +92,5 @@ public final class TestCommand implements Callable<Integer> {
                         context.err(),
                         context.terminal().apply(noColor).style(),
                         verbose);
-    }
-
-    private static Value planValue(Plan plan) {
-        return JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
     }
 }

@@ -2,14 +2,13 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,10 +23,7 @@ import picocli.CommandLine.Parameters;
             "Shows a plan and asks for approval, unless a saved plan is given. An interrupted apply resumes when you run it again."
         },
         footer = {"  skep apply", "  skep apply next.plan", "  skep apply -replace='host.worker[0]'"})
-public final class ApplyCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class ApplyCommand extends TopologyCommand {
     @Mixin
     private final WorkspaceOptions workspaces = new WorkspaceOptions();
 

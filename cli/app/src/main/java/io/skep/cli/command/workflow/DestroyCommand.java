@@ -2,7 +2,7 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.operation.ApplyWorkflow;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.WorkspaceOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.ExpiryView;
@@ -11,7 +11,6 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.expiry.Expiry;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,10 +20,7 @@ import picocli.CommandLine.Option;
         name = "destroy",
         description = {"Destroy everything in the state.", "Shows a plan and asks for approval."},
         footer = {"  skep destroy", "  skep destroy -expired -all-workspaces -auto-approve"})
-public final class DestroyCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class DestroyCommand extends TopologyCommand {
     @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean autoApprove;
 

@@ -1,9 +1,9 @@
 package io.skep.cli.command.workflow;
 
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.init.InitialTopology;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.generic.inventory.AnsibleInventoryReader;
+import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.drivers.generic.inventory.Inventory;
 import io.skep.drivers.generic.inventory.InventoryHost;
 import io.skep.drivers.generic.inventory.VagrantInventory;
@@ -12,21 +12,19 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.ValuePrinter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Writes an initial topology, from an example or for existing machines, or installs the modules and providers of an existing one.
@@ -49,16 +47,8 @@ import picocli.CommandLine.Spec;
             "  vagrant ssh-config | skep init -vagrant -",
             "  skep init -upgrade"
         })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends ChildCommand {
     private static final int DEFAULT_MANAGER_COUNT = 3;
-
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
-    private SkepCommand skep;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
-    private CommandSpec spec;
 
     @Option(
             names = "--example",
@@ -108,11 +98,11 @@ public final class InitCommand implements Callable<Integer> {
             if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
                 throw new UserError("-example cannot be combined with addresses or other options of init.");
             }
-            new InitExample(skep).run(example);
+            new InitExample(skep()).run(example);
             return ExitCode.SUCCESS.number();
         }
         Optional<ExitCode> installed = hasNoArguments()
-                ? modules.run(skep, spec.commandLine().getParseResult().hasMatchedOption("--no-color"))
+                ? modules.run(skep(), spec.commandLine().getParseResult().hasMatchedOption("--no-color"))
                 : Optional.empty();
         if (installed.isPresent()) {
             return installed.get().number();
@@ -123,7 +113,7 @@ public final class InitCommand implements Callable<Integer> {
         if (!outputFile.endsWith(".hcl")) {
             throw new UserError("Invalid output file " + outputFile + ": the name must end in .hcl.");
         }
-        GeneratedFiles files = new GeneratedFiles(skep.directory());
+        GeneratedFiles files = new GeneratedFiles(skep().directory());
         files.requireAbsent(outputFile);
         List<InventoryHost> hosts = readHosts();
         Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::readInventory);
@@ -146,9 +136,25 @@ public final class InitCommand implements Callable<Integer> {
                         .filter(host -> managerGroup.contains(host.name()))
                         .toList(),
                 notes);
-        files.write(outputFile, new InitialTopology(hosts, managerHosts).render(outputFile));
+        files.write(outputFile, GeneratedFiles.format(outputFile, topologyOf(hosts, managerHosts)));
         printSummary(hosts, managerHosts.size(), notes);
         return ExitCode.SUCCESS.number();
+    }
+
+    /** Returns an unformatted topology that forms a swarm of these machines. */
+    private static String topologyOf(List<InventoryHost> machines, List<InventoryHost> managers) {
+        StringBuilder text = new StringBuilder();
+        List<InventoryHost> remainingManagers = new ArrayList<>(managers);
+        TreeMap<String, String> labels = new TreeMap<>();
+        for (InventoryHost machine : machines) {
+            String label = HostBlockWriter.uniqueLabel(machine.name(), labels);
+            labels.put(label, machine.address());
+            String role = remainingManagers.remove(machine) ? "manager" : "worker";
+            text.append("host " + ValuePrinter.quote(label) + " {\n" + machine.driverBlock()
+                    + "engine {}\nswarm { role = \"" + role + "\" }\n}\n\n");
+        }
+
+        return text + "swarm {}\n";
     }
 
     private List<InventoryHost> selectManagers(
@@ -187,7 +193,7 @@ public final class InitCommand implements Callable<Integer> {
         String vagrantFile = vagrant;
         if (vagrantFile != null) {
             String name = vagrantFile.equals("-") ? "standard input" : vagrantFile;
-            LocalUser localUser = LocalUser.current(skep.context().environment());
+            LocalUser localUser = LocalUser.current(skep().context().environment());
             hosts.addAll(new VagrantInventory(name, readText(vagrantFile), localUser).machines());
         }
         return hosts;
@@ -195,15 +201,15 @@ public final class InitCommand implements Callable<Integer> {
 
     private Inventory readInventory(String path) {
         AnsibleInventoryReader reader =
-                new AnsibleInventoryReader(skep.directory(), skep.context().environment());
+                new AnsibleInventoryReader(skep().directory(), skep().context().environment());
         return path.equals("-") ? reader.read("standard input", readText(path)) : reader.read(path);
     }
 
     private String readText(String file) {
         try {
             return file.equals("-")
-                    ? UserFiles.readText(skep.context().in())
-                    : UserFiles.readText(skep.directory().resolve(file));
+                    ? UserFiles.readText(skep().context().in())
+                    : UserFiles.readText(skep().directory().resolve(file));
         } catch (IOException e) {
             throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e), e);
         }
@@ -217,7 +223,7 @@ public final class InitCommand implements Callable<Integer> {
         text.append(
                 "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
         hosts.forEach(host -> text.append("  ").append(host.keyscanCommand()).append('\n'));
-        text.append("\nThen run: ").append(skep.invocation()).append(" plan");
-        skep.context().out().println(text);
+        text.append("\nThen run: ").append(skep().invocation()).append(" plan");
+        out().println(text);
     }
 }

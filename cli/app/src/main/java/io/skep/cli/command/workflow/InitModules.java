@@ -9,7 +9,6 @@ import io.skep.plans.core.format.PinPolicy;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.git.ModuleInstaller;
-import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.provider.InstalledProviders;
 import io.skep.plans.provider.install.ProviderInstaller;
@@ -86,10 +85,7 @@ final class InitModules {
             context.out().println(summary + " Run: " + skep.invocation() + " plan");
             return Optional.of(ExitCode.SUCCESS);
         }
-        DiagnosticRenderer renderer = new DiagnosticRenderer(
-                new TopologySources(reader.files()),
-                context.terminal().apply(noColor).style().diagnosticStyle(),
-                78);
+
         // Earlier releases exited with 0 beside any topology. One that does not parse can only be searched as text.
         if (problems.hasErrors()
                 && !needsTopology()
@@ -102,7 +98,7 @@ final class InitModules {
                             + " validate");
             return Optional.of(ExitCode.SUCCESS);
         }
-        problems.forEach(problem -> context.err().println(renderer.render(problem)));
+        context.printDiagnostics(problems, new TopologySources(reader.files()), noColor);
         skep.advice().addErrors(problems.list());
         skep.advice().print(context.err());
         return problems.hasErrors() ? Optional.of(ExitCode.FAILED) : Optional.empty();

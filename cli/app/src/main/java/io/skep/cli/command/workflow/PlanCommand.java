@@ -2,7 +2,7 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.session.CommandSession;
-import io.skep.cli.session.SessionOptions;
+import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.plans.core.config.Topology;
@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows the changes that apply would make, without making any. */
@@ -25,10 +23,7 @@ import picocli.CommandLine.Option;
         name = "plan",
         description = "Show the changes that apply would make.",
         footer = {"  skep plan", "  skep plan -out=next.plan"})
-public final class PlanCommand implements Callable<Integer> {
-    @Mixin
-    private final SessionOptions options = new SessionOptions();
-
+public final class PlanCommand extends TopologyCommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
@@ -66,7 +61,7 @@ public final class PlanCommand implements Callable<Integer> {
         }
         Optional<Path> file = Optional.ofNullable(out);
         file.ifPresent(path -> PlanFile.write(
-                options.skep().directory().resolve(path),
+                skep().directory().resolve(path),
                 plan,
                 session.types(),
                 session.backend().encryption()));
@@ -79,7 +74,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private String nextStepHint(Plan plan, Optional<Path> file) {
-        String command = options.skep().invocation() + (destroy && file.isEmpty() ? " destroy" : " apply");
+        String command = skep().invocation() + (destroy && file.isEmpty() ? " destroy" : " apply");
         Set<String> nonSensitive = plan.variables().keySet();
         return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + command
                         + options.planning().variableArguments(nonSensitive) + " "

@@ -3,38 +3,31 @@ package io.skep.cli.command.workflow;
 import io.skep.cli.components.Components;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
-import io.skep.cli.context.SkepCommand;
+import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.view.plan.DiagnosticJson;
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.view.plan.JsonFragments;
 import io.skep.plans.core.config.UnsetVariable;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Checks the topology and its test files, without reading the state or contacting any host. */
 @Command(
         name = "validate",
         description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."},
         footer = "  skep validate")
-public final class ValidateCommand implements Callable<Integer> {
-    @ParentCommand
-    @SuppressWarnings("NullAway.Init") // set by picocli before call()
-    private SkepCommand skep;
-
+public final class ValidateCommand extends ChildCommand {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
@@ -56,31 +49,30 @@ public final class ValidateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        CommandContext context = skep.context();
+        CommandContext context = skep().context();
         Components components = context.components().get();
         CheckResult result = check(components);
         LoadedTopology loaded = result.loaded();
         List<Diagnostic> problems = new ArrayList<>(result.problems());
         if (loaded.topology().isPresent()
                 && !loaded.reader().requiredProviders().isEmpty()) {
-            problems.addAll(new ProviderBlocks(skep.providers())
+            problems.addAll(new ProviderBlocks(skep().providers())
                     .validate(loaded.topology().get()));
         }
         Sources sources = loaded.sources();
         if (!noTests) {
-            TestFiles testFiles = TestFiles.read(skep.directory(), testDirectory, List.of());
+            TestFiles testFiles = TestFiles.read(skep().directory(), testDirectory, List.of());
             problems.addAll(testFiles.allProblems(loaded.topology(), loaded.reader(), loaded.policies()));
             sources = sources.or(testFiles.sources());
         }
         boolean valid = hasNoErrors(problems);
         if (json) {
-            context.out().println(DiagnosticJson.document(problems, sources));
+            context.out().println(toJson(problems, sources));
         } else {
             AnsiStyle style = context.terminal().apply(noColor).style();
-            DiagnosticRenderer renderer = new DiagnosticRenderer(sources, style.diagnosticStyle(), 78);
-            problems.forEach(problem -> context.err().println(renderer.render(problem)));
-            skep.advice().addErrors(problems);
-            skep.advice().print(context.err());
+            context.printDiagnostics(problems, sources, noColor);
+            skep().advice().addErrors(problems);
+            skep().advice().print(context.err());
             if (valid) {
                 context.out().println(style.green("The topology is valid.") + " " + loaded.summary());
             }
@@ -95,13 +87,13 @@ public final class ValidateCommand implements Callable<Integer> {
      * known value, for example for {@code count}, the unset variables are reported as errors instead.
      */
     private CheckResult check(Components components) {
-        List<VariableInput> inputs = new ArrayList<>(variables.inputs(skep.directory()));
-        LoadedTopology loaded = LoadedTopology.read(skep, components, List.copyOf(inputs));
+        List<VariableInput> inputs = new ArrayList<>(variables.inputs(skep().directory()));
+        LoadedTopology loaded = LoadedTopology.read(skep(), components, List.copyOf(inputs));
         List<UnsetVariable> unset = loaded.reader().unsetVariables();
         if (!unset.isEmpty()) {
             unset.forEach(variable -> inputs.add(variable.toUnknownInput()));
             LoadedTopology withUnknowns =
-                    LoadedTopology.read(skep, components, inputs).withoutResolver();
+                    LoadedTopology.read(skep(), components, inputs).withoutResolver();
             List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(components));
             if (hasNoErrors(problems)) {
                 unset.forEach(variable -> problems.add(variable.toWarning()));
@@ -112,6 +104,17 @@ public final class ValidateCommand implements Callable<Integer> {
     }
 
     private static boolean hasNoErrors(List<Diagnostic> problems) {
-        return problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR);
+        return problems.stream().noneMatch(Diagnostic::isError);
+    }
+
+    /** Renders diagnostics in the format of {@code terraform validate -json}. */
+    private static String toJson(List<Diagnostic> diagnostics, Sources sources) {
+        long errorCount = diagnostics.stream().filter(Diagnostic::isError).count();
+        return JsonWriter.toJson(JsonWriter.object()
+                .with("format_version", "1.0")
+                .with("valid", errorCount == 0)
+                .with("error_count", errorCount)
+                .with("warning_count", diagnostics.size() - errorCount)
+                .withEach("diagnostics", diagnostics, diagnostic -> JsonFragments.diagnostic(diagnostic, sources)));
     }
 }

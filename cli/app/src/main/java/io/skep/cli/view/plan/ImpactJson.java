@@ -19,34 +19,18 @@ public final class ImpactJson {
     public static JsonWriter.Fields of(Plan plan) {
         PlanImpact impact = PlanImpact.of(plan);
         return JsonWriter.object()
-                .with(
+                .withEach(
                         "drains",
-                        impact.drains().stream()
-                                .map(batch ->
-                                        batch.stream().map(ImpactJson::drain).toList())
-                                .toList())
-                .with(
-                        "undrained_restarts",
-                        impact.undrainedRestarts().stream()
-                                .map(Address::toString)
-                                .toList())
-                .with(
-                        "services",
-                        impact.services().stream().map(ImpactJson::service).toList())
+                        impact.drains(),
+                        batch -> batch.stream().map(ImpactJson::drain).toList())
+                .with("undrained_restarts", impact.undrainedRestarts())
+                .withEach("services", impact.services(), ImpactJson::service)
                 .with("services_complete", impact.swarm().complete())
-                .with(
-                        "unplaceable",
-                        impact.unplaceable().stream().map(Address::toString).toList())
-                .with(
-                        "left_behind",
-                        impact.leavingData().stream()
-                                .map(ImpactJson::leftBehind)
-                                .toList())
-                .with(
-                        "volumes",
-                        impact.volumes().stream().map(ImpactJson::volume).toList())
-                .with("quorum", impact.quorum().map(ImpactJson::quorum).orElse(null))
-                .with("losses", impact.losses().stream().map(ImpactJson::loss).toList())
+                .with("unplaceable", impact.unplaceable())
+                .withEach("left_behind", impact.leavingData(), ImpactJson::leftBehind)
+                .withEach("volumes", impact.volumes(), ImpactJson::volume)
+                .with("quorum", impact.quorum().map(ImpactJson::quorum))
+                .withEach("losses", impact.losses(), ImpactJson::loss)
                 .withIf(
                         !impact.providerUpdates().isEmpty(),
                         "provider_updates",
@@ -58,8 +42,8 @@ public final class ImpactJson {
                 .with("address", volume.address())
                 .with("action", volume.snapshot().isPresent() ? "restore" : "move")
                 .with("hosts", volume.hosts())
-                .with("bytes", volume.bytes().orElse(null))
-                .with("snapshot", volume.snapshot().orElse(null))
+                .with("bytes", volume.bytes())
+                .with("snapshot", volume.snapshot())
                 .with("services", volume.services())
                 .with("parked", volume.parked());
     }
@@ -73,11 +57,7 @@ public final class ImpactJson {
                 .with("address", service.service().toString())
                 .with("effect", service.effects().getFirst().key())
                 .with("attributes", service.attributes())
-                .with(
-                        "effects",
-                        service.effects().stream()
-                                .map(ServiceImpact.Effect::key)
-                                .toList())
+                .withEach("effects", service.effects(), ServiceImpact.Effect::key)
                 .with("managed", service.managed());
     }
 
@@ -89,7 +69,7 @@ public final class ImpactJson {
         return JsonWriter.object()
                 .with("before", managers(quorum.before()))
                 .with("lowest", managers(quorum.lowest()))
-                .with("step", quorum.step().orElse(null));
+                .with("step", quorum.step());
     }
 
     private static JsonWriter.Fields managers(QuorumMargin.ManagerCount count) {

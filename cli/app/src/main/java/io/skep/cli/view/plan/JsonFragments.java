@@ -8,7 +8,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
@@ -119,7 +118,7 @@ public final class JsonFragments {
 
     public static JsonWriter.Fields diagnostic(Diagnostic diagnostic, Sources sources) {
         JsonWriter.Fields fields = JsonWriter.object()
-                .with("severity", diagnostic.severity() == Severity.ERROR ? "error" : "warning")
+                .with("severity", diagnostic.isError() ? "error" : "warning")
                 .with("summary", diagnostic.summary())
                 .with("detail", (diagnostic.detail() + " " + diagnostic.hint().orElse("")).strip());
         List<NextStep> nextSteps = NextStep.of(diagnostic);
@@ -130,9 +129,7 @@ public final class JsonFragments {
             fields.with("range", range(range));
             sources.file(range.file())
                     .ifPresent(source -> fields.with(
-                            "snippet",
-                            snippet(diagnostic, range, source)
-                                    .with("context", sources.context(range).orElse(null))));
+                            "snippet", snippet(diagnostic, range, source).with("context", sources.context(range))));
         });
         return fields;
     }
@@ -168,11 +165,7 @@ public final class JsonFragments {
                 .with("start_line", line)
                 .with("highlight_start_offset", start)
                 .with("highlight_end_offset", Math.max(start, end))
-                .with(
-                        "values",
-                        diagnostic.values().stream()
-                                .map(JsonFragments::valueJson)
-                                .toList());
+                .withEach("values", diagnostic.values(), JsonFragments::valueJson);
     }
 
     private static JsonWriter.Fields valueJson(DiagnosticValue value) {

@@ -1,10 +1,10 @@
 package io.skep.cli.view.plan;
 
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
@@ -30,7 +30,7 @@ final class OutputComparison {
     }
 
     boolean isEqual(Value prior, Value planned) {
-        if (isSensitive(prior) && isSensitive(planned)) {
+        if (OpaqueValues.isSecret(prior) && OpaqueValues.isSecret(planned)) {
             return digestOf(prior).equals(digestOf(planned));
         }
         if (prior instanceof Entries(var priorValues) && planned instanceof Entries(var plannedValues)) {
@@ -45,10 +45,6 @@ final class OutputComparison {
                             .allMatch(i -> isEqual(priorValues.get(i), plannedValues.get(i)));
         }
         return prior.equals(planned);
-    }
-
-    private static boolean isSensitive(Value value) {
-        return value instanceof Secret || value instanceof Masked;
     }
 
     private String digestOf(Value sensitive) {

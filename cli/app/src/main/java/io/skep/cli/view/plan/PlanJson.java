@@ -1,5 +1,6 @@
 package io.skep.cli.view.plan;
 
+import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceState;
@@ -7,6 +8,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -46,11 +48,7 @@ public final class PlanJson {
                 .with("skep_version", version)
                 .with("variables", variables(plan.variables()))
                 .with("planned_values", values(plan.outputs(), plannedResources(plan, priorState)))
-                .with(
-                        "resource_drift",
-                        plan.drift().stream()
-                                .map(change -> changeJson(change, plan, false))
-                                .toList())
+                .withEach("resource_drift", plan.drift(), change -> changeJson(change, plan, false))
                 .with(
                         "resource_changes",
                         plan.changes().stream()
@@ -66,8 +64,7 @@ public final class PlanJson {
                 .map(run -> JsonWriter.object()
                         .with("address", run.hook().toString())
                         .with("event", run.event())
-                        .with("host", run.address().host().toString())
-                        .map())
+                        .with("host", run.address().host().toString()))
                 .toList();
         document.withIf(!hooks.isEmpty(), "hooks", hooks);
         return document.with("impact", ImpactJson.of(plan))
@@ -107,11 +104,9 @@ public final class PlanJson {
     }
 
     private static JsonWriter.Fields output(Value value) {
-        return JsonWriter.object().with("sensitive", isSensitive(value)).with("value", PlanJsonValues.known(value));
-    }
-
-    private static boolean isSensitive(Value value) {
-        return OpaqueValues.containsSecret(value);
+        return JsonWriter.object()
+                .with("sensitive", OpaqueValues.containsSecret(value))
+                .with("value", PlanJsonValues.known(value));
     }
 
     private static JsonWriter.Fields variables(SortedMap<String, Value> variables) {
@@ -222,7 +217,10 @@ public final class PlanJson {
                 .forEach(change -> fields.with(
                         change.name(),
                         JsonWriter.object()
-                                .with("sensitive", isSensitive(change.before()) || isSensitive(change.after()))
+                                .with(
+                                        "sensitive",
+                                        OpaqueValues.containsSecret(change.before())
+                                                || OpaqueValues.containsSecret(change.after()))
                                 .with("action", change.action().replace("no-op", "noop"))));
         return fields;
     }
@@ -235,5 +233,10 @@ public final class PlanJson {
                 .with("after_unknown", PlanJsonValues.unknownMask(change.after()))
                 .with("before_sensitive", PlanJsonValues.sensitiveMask(change.before()))
                 .with("after_sensitive", PlanJsonValues.sensitiveMask(change.after()));
+    }
+
+    /** Returns a plan as policies and the assertions of tests see it. */
+    public static Value toValue(Plan plan) {
+        return JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
     }
 }

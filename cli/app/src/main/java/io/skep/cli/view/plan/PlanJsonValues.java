@@ -1,5 +1,6 @@
 package io.skep.cli.view.plan;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public final class PlanJsonValues {
 
     /** Returns a mask that is true wherever the value is sensitive, and false or empty elsewhere. */
     public static Object sensitiveMask(Value value) {
-        return mask(value, candidate -> candidate instanceof Value.Secret || candidate instanceof Value.Masked);
+        return mask(value, OpaqueValues::isSecret);
     }
 
     private static Object mask(Value value, Predicate<Value> predicate) {

@@ -12,7 +12,6 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -60,13 +59,13 @@ public final class JsonProgress implements ProgressDisplay {
 
     /** Prints a diagnostic with extra fields that identify the test file and run. */
     public synchronized void printDiagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields location) {
-        boolean isError = diagnostic.severity() == Severity.ERROR;
+
         JsonWriter.Fields extraFields =
                 JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
         extraFields.map().putAll(location.map());
         writeLine(
-                isError ? "error" : "warn",
-                (isError ? "Error: " : "Warning: ") + diagnostic.summary(),
+                diagnostic.isError() ? "error" : "warn",
+                (diagnostic.isError() ? "Error: " : "Warning: ") + diagnostic.summary(),
                 "diagnostic",
                 extraFields);
     }

@@ -3,18 +3,11 @@ package io.skep.cli.machine.command;
 import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.invocation.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Runs an action on all targeted machines with limited concurrency, and reports all failures together. */
 final class ParallelMachineRunner {
@@ -32,34 +25,23 @@ final class ParallelMachineRunner {
         List<MachineConfig> machines = invocation.targetNames().stream()
                 .map(invocation::modifiableMachine)
                 .toList();
-        Map<MachineConfig, Future<?>> futures = new LinkedHashMap<>();
-        List<String> errors = new ArrayList<>();
-        try (ExecutorService executor =
-                Executors.newFixedThreadPool(MAX_CONCURRENCY, Thread.ofVirtual().factory())) {
-            machines.forEach(machine -> futures.put(machine, executor.submit(() -> {
-                action.run(machine);
-                return machine;
-            })));
-            for (Map.Entry<MachineConfig, Future<?>> entry : futures.entrySet()) {
-                try {
-                    entry.getValue().get();
-                } catch (ExecutionException e) {
-                    errors.add(errorMessage(entry.getKey(), e.getCause()));
-                }
-            }
-        }
+        List<String> errors = FanOut.map(machines, MAX_CONCURRENCY, machine -> errorOf(action, machine)).stream()
+                .flatMap(Optional::stream)
+                .toList();
         if (!errors.isEmpty()) {
-            throw MachineError.failed(errors.stream().collect(Collectors.joining("\n")));
+            throw MachineError.failed(String.join("\n", errors));
         }
     }
 
-    /** Returns the user-facing message of a failure. Any other exception is a bug in skep and is rethrown. */
-    private static String errorMessage(MachineConfig machine, @Nullable Throwable cause) {
-        return switch (cause) {
-            case MachineError error -> error.getMessage();
-            case UserError error -> String.valueOf(error.getMessage());
-            case UncheckedIOException error -> error.getMessage() + ": " + error.getCause();
-            case null, default -> throw new IllegalStateException("machine " + machine.name(), cause);
-        };
+    /** Runs the action and returns its failure's message for the user, if it fails. Any other exception is a bug in skep. */
+    private static Optional<String> errorOf(MachineAction action, MachineConfig machine) throws InterruptedException {
+        try {
+            action.run(machine);
+            return Optional.empty();
+        } catch (MachineError | UserError error) {
+            return Optional.of(String.valueOf(error.getMessage()));
+        } catch (UncheckedIOException error) {
+            return Optional.of(error.getMessage() + ": " + error.getCause());
+        }
     }
 }

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -35,18 +34,9 @@ public record MachineStore(Path root) {
 
     /** Returns the names of all machines in alphabetical order. */
     public List<String> names() {
-        if (!Files.isDirectory(machinesDirectory())) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(machinesDirectory())) {
-            return entries.filter(Files::isDirectory)
-                    .map(directory -> directory.getFileName().toString())
-                    .filter(name -> !name.startsWith("."))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + machinesDirectory(), e);
-        }
+        return LocalDirectory.subdirectoryNames(machinesDirectory()).stream()
+                .filter(name -> !name.startsWith("."))
+                .toList();
     }
 
     /** Returns whether a machine with this name exists. */

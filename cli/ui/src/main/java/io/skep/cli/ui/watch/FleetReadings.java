@@ -10,7 +10,6 @@ import io.skep.swarm.status.VolumeListing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The latest reading of each source.
@@ -38,9 +37,7 @@ public record FleetReadings(
                 .filter(finding -> !finding.check().equals("reach"))
                 .toList();
         return ClusterHealth.judge(new HealthInputs(
-                state.value()
-                        .map(StateReading::state)
-                        .orElseGet(() -> new State("none", 0, "", new TreeMap<>(), new TreeMap<>())),
+                state.value().map(StateReading::state).orElseGet(() -> State.empty("none", "")),
                 state.value().flatMap(StateReading::operation),
                 hosts.value(),
                 overview().map(SwarmOverview::status),

@@ -7,10 +7,8 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.LockHolder;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Reads the lock, the journal and the state, without taking the lock. One thread uses it at a time. */
 final class StateWatcher {
@@ -60,7 +58,7 @@ final class StateWatcher {
     private void reloadTopology() {
         LoadedTopology reloaded = session.readTopology();
         topologyError = reloaded.problems().stream()
-                .filter(problem -> problem.severity() == Severity.ERROR)
+                .filter(Diagnostic::isError)
                 .findFirst()
                 .map(Diagnostic::summary);
         if (reloaded.topology().isPresent()) {
@@ -70,6 +68,6 @@ final class StateWatcher {
     }
 
     private State emptyState() {
-        return new State("none", 0, loaded.topology().orElseThrow().name(), new TreeMap<>(), new TreeMap<>());
+        return State.empty("none", loaded.topology().orElseThrow().name());
     }
 }

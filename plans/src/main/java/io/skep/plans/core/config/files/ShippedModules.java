@@ -1,13 +1,10 @@
 package io.skep.plans.core.config.files;
 
 import io.skep.plans.local.ClassPathDirectory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.skep.plans.local.LocalDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The modules that ship with skep: one directory of class-path resources each. Their files are read in place, under
@@ -22,14 +19,7 @@ public final class ShippedModules {
 
     /** Returns the names of the modules, sorted. */
     public static List<String> names() {
-        try (Stream<Path> entries = Files.list(root())) {
-            return entries.filter(Files::isDirectory)
-                    .map(entry -> entry.getFileName().toString())
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot list the modules that ship with skep", e);
-        }
+        return LocalDirectory.subdirectoryNames(root());
     }
 
     /** Returns where a path is stored, or empty if it does not lead into the shipped modules. */

@@ -17,7 +17,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
@@ -112,10 +111,7 @@ public final class StateSettingsReader {
                 .read(declarations.skepBlocks(), name.text(), workspace())
                 .withName(name);
         // Warnings are reported when the topology is evaluated.
-        diagnostics.list().stream()
-                .filter(each -> each.severity() == Severity.ERROR)
-                .findFirst()
-                .ifPresent(StateSettingsReader::fail);
+        diagnostics.list().stream().filter(Diagnostic::isError).findFirst().ifPresent(StateSettingsReader::fail);
         return stateSettings;
     }
 
