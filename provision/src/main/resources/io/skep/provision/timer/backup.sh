@@ -3,7 +3,8 @@
 # settings of the backup block, and dump runs its command, if $dumps.
 #
 # To stop a service without a manager, this moves the data aside. Running containers keep their mount, the engine cannot start new
-# ones, and the swarm keeps trying until the data is back.
+# ones, and the swarm keeps trying until the data is back. A link to itself takes the data's place. The engine removes no volume whose
+# path it cannot resolve, which matters after its restart, when the keeper cannot start either.
 
 # A link that each backup updates, so that the data can be put back without the engine.
 volume=$state/volume aside=false others='' skipped=false
@@ -12,7 +13,7 @@ lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-v
 
 put_back() {
     [ -d "$volume/stopped/_data" ] || return 0
-    { [ ! -d "$volume/_data" ] || rmdir "$volume/_data"; } && mv "$volume/stopped/_data" "$volume/_data"
+    if [ -L "$volume/_data" ]; then rm "$volume/_data"; elif [ -d "$volume/_data" ]; then rmdir "$volume/_data"; fi && mv "$volume/stopped/_data" "$volume/_data"
 }
 
 resume() {
@@ -69,6 +70,7 @@ stop_tasks() {
     mkdir -p stopped
     aside=true
     mv _data stopped/_data
+    ln -s _data _data
     sleep 1
     running=$(users)
     others=$(echo "$running" | sed -n 's/ $//p')

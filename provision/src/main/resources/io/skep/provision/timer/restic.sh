@@ -109,7 +109,8 @@ try() {
         fi
         if [ "$1" = restore ] && is_damaged; then return 1; fi
         if ! grep -q 'already locked' "$run/log" || [ "$(date +%s)" -ge $limit ]; then
-            fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || tail -n 1 "$run/log"; } | head -n 1 | cut -c 1-300)"
+            # A line without a space is part of a stack trace.
+            fail "restic $1: $({ grep -E '^Fatal|^panic|already locked' "$run/log" || grep ' ' "$run/log" | tail -n 1; } | head -n 1 | cut -c 1-300)"
         fi
         sleep $((3 + $$ % 10))
         logged in_repository unlock

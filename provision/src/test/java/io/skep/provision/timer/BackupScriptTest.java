@@ -49,6 +49,7 @@ class BackupScriptTest {
                 case "$*" in
                   info*) echo "$PWD/root" ;;
                   ps*=absent*) ;;
+                  ps*io.skep.keeper) echo keeper ;;
                   ps*.Label*) [ ! -e running ] || printf 'task1 id\\nplain \\n'; echo 'skep-keeper-1 ' ;;
                   ps*) [ ! -e running ] || echo task1 ;;
                   inspect*) echo db; cat mounts; echo started ;;
@@ -81,7 +82,7 @@ class BackupScriptTest {
                 .containsExactly(".", "./_data", "./_data/dump", "./_data/table", "a $dump");
         assertThat(restic("snapshots --no-lock")).contains("other");
         assertThat(run("cat calls").lines())
-                .containsExactly("stop skep-copy stopped", "start plain _data skep-copy stopped");
+                .containsExactly("stop _data skep-copy stopped", "start plain _data skep-copy stopped");
         assertThatThrownBy(() -> snapshots(BackupSpec.of(spec("other", Entries.NONE))))
                 .hasMessageEndingWith(": wrong password or no key found");
     }
@@ -314,6 +315,8 @@ class BackupScriptTest {
                         "the snapshot is incomplete, because some files could not be read",
                         "echo 'Fatal: full'; echo more; exit 1",
                         "restic backup: Fatal: full",
+                        "printf 'no route\\nmain.init\\n\\truntime/asm_amd64.s:1700\\n'; exit 1",
+                        "restic backup: no route",
                         "kill $(cat " + directory + "/pid)",
                         "it was interrupted")
                 .entrySet()) {
@@ -329,13 +332,14 @@ class BackupScriptTest {
     @Test
     void after_a_power_loss_the_next_minute_returns_the_data() throws Exception {
         install(STOP);
-        stubRestic("cd " + directory + "; " + TIMER + "; ls " + VOLUME + " > during; kill -9 $(cat pid)");
+        stubRestic("cd " + directory + "; " + TIMER + "; readlink " + VOLUME + "/_data > during; kill -9 $(cat pid)");
         assertThat(failure()).isEqualTo("it was interrupted");
-        assertThat(run("cat during; ls " + VOLUME)).doesNotContain("_data");
+        assertThat(run("cat during; readlink " + VOLUME + "/_data").lines()).containsExactly("_data", "_data");
 
         run("rm -r run; " + TIMER);
 
         assertThat(directory.resolve(VOLUME + "/_data/table")).exists();
+        assertThat(run("tail -n 1 calls")).startsWith("start keeper");
         assertThat(record().failure()).contains("it was interrupted");
     }
 

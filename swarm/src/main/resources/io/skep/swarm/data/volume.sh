@@ -99,8 +99,9 @@ begin() {
     exec 9> "$run/lock"
     flock -n 9 || { echo "waiting for a copy or a backup of $name to end" >&2; flock 9; }
     choose_incoming
-    # A backup that stops the service moves the data here.
+    # A backup that stops the service moves the data here, and leaves a link.
     if [ -d "$volume/stopped/_data" ]; then
+        [ ! -L "$volume/_data" ] || rm "$volume/_data"
         [ ! -d "$volume/_data" ] || rmdir "$volume/_data"
         mv "$volume/stopped/_data" "$volume/_data"
     fi

@@ -196,14 +196,21 @@ class BackupsOnHostsTest {
                             tasks -> tasks.contains("_data"));
         }
         assertThat(shell(lab, TASKS)).isEmpty();
+        assertThat(shell(lab, """
+                docker service scale -d db-true=0 db-false=0 > /dev/null
+                until [ -z "$(docker ps -aq --filter volume=db)" ]; do docker container prune -f > /dev/null; sleep 1; done
+                docker volume prune -af > /dev/null
+                docker service scale -d db-true=1 db-false=1 > /dev/null
+                cat /var/lib/docker/volumes/db/stopped/_data/rows"""))
+                .as("the data after a prune without a keeper")
+                .containsExactly("one");
         assertThat(skep.run("status", PASSWORD).text()).contains("(one is running)");
 
         shell(lab, "systemctl kill --signal KILL held; rm /usr/local/bin/restic");
 
         awaitServices(lab);
         assertThat(skep.run("status", PASSWORD).text()).contains("failed: it was interrupted");
-        Await.that("the keeper runs again")
-                .until(() -> shell(lab, "docker ps -q --filter label=io.skep.keeper"), keepers -> keepers.size() == 1);
+        assertThat(skep.succeed("apply", "-auto-approve", PASSWORD)).contains("\"missing\" -> \"running\"");
     }
 
     private static long series(Lab lab) throws InterruptedException {
