@@ -3,8 +3,8 @@
 # its name. Docker Engine is preinstalled to save time. For tests only.
 # usage: bin/cloud-init-image.sh
 set -euo pipefail
-base=$("$(dirname "$0")/lab-image.sh" bookworm)
-image=skep-host:bookworm-cloud-init-$(cat "$0" <(echo "$base") | sha256sum | cut -c1-12)
+base=$("$(dirname "$0")/newest-engine-image.sh")
+image=skep-host:trixie-cloud-init-$(cat "$0" <(echo "$base") | sha256sum | cut -c1-12)
 if [ -z "$(docker image ls --quiet "$image")" ]; then
   echo "Making the host image $image from $base" >&2
   # cloud-init reads only a seed on the disk, so it never queries a metadata address. The container's network is already configured.
@@ -13,7 +13,7 @@ if [ -z "$(docker image ls --quiet "$image")" ]; then
   docker build --quiet --force-rm --tag "$image" - >/dev/null <<DOCKERFILE
 FROM $base
 RUN apt-get update -qq \
- && DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends cloud-init docker.io \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends cloud-init docker.io docker-cli \
  && printf 'datasource_list: [ NoCloud ]\nnetwork: { config: disabled }\ngrowpart: { mode: "off" }\nresize_rootfs: false\nlocale: false\n' \
       > /etc/cloud/cloud.cfg.d/90_lab.cfg \
  && sed -i 's/^hosts:.*/hosts: files/' /etc/nsswitch.conf \

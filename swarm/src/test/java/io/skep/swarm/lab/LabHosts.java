@@ -2,7 +2,7 @@ package io.skep.swarm.lab;
 
 import com.github.dockerjava.api.exception.NotFoundException;
 import io.skep.plans.testing.Await;
-import io.skep.plans.testing.HostContainer;
+import io.skep.plans.testing.NewestEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +12,7 @@ import java.util.TreeMap;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.utility.MountableFile;
 
-/**
- * A set of container hosts, each with an engine and two small images. The host image comes from the system property
- * {@code skep.host.image}, which {@code ./dev test} sets after preparing the image.
- */
+/** A set of container hosts, each with the newest engine and two small images. */
 record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts) {
 
     private static final String WAIT_FOR_BOOT =
@@ -67,10 +64,10 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
 
     /** Installs the engine once and commits the result as an image, because these tests do not cover installation. */
     private void install() throws IOException, InterruptedException {
-        DockerHost host = DockerHost.start(HostContainer.image(), prefix + "-install");
+        DockerHost host = DockerHost.start(NewestEngine.image(), prefix + "-install");
         try {
             host.shOrFail("export DEBIAN_FRONTEND=noninteractive; " + WAIT_FOR_BOOT + "; apt-get update -qq"
-                    + " && apt-get install -yqq --no-install-recommends docker.io busybox-static && systemctl stop docker docker.socket"
+                    + " && apt-get install -yqq --no-install-recommends docker.io docker-cli busybox-static && systemctl stop docker docker.socket"
                     + " && rm -f /etc/docker/key.json");
             String[] repositoryAndTag = image.split(":", 2);
             DockerClientFactory.lazyClient()

@@ -35,11 +35,11 @@ class BundleTest {
             }
 
             host "alpha" {
-              driver "lab" {}
+              driver "lab" { system = "debian:bookworm" }
             }
 
             host "beta" {
-              driver "lab" {}
+              driver "lab" { system = "debian:bookworm" }
             }
             """;
 
@@ -49,7 +49,7 @@ class BundleTest {
             }
 
             host "alpha" {
-              driver "lab" {}
+              driver "lab" { system = "debian:bookworm" }
               engine {
                 source = "bundle"
                 bundle { file = "archive.skepbundle" }
@@ -58,7 +58,7 @@ class BundleTest {
             }
 
             host "beta" {
-              driver "lab" {}
+              driver "lab" { system = "debian:bookworm" }
               engine {
                 source = "bundle"
                 bundle { file = "packages.skepbundle" }

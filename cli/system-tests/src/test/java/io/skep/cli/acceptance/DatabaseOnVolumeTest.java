@@ -50,7 +50,6 @@ class DatabaseOnVolumeTest {
             host "m" {
               for_each = { alpha = 11, bravo = 12, charlie = 13 }
               driver "lab" {
-                system      = "debian:trixie"
                 with_engine = true
                 subnet      = "10.213.42.0/24"
                 address     = "10.213.42.${each.value}"

@@ -231,7 +231,7 @@ class DisasterTest {
                         "--format",
                         "{{.Repository}}:{{.Tag}}",
                         "--filter",
-                        "reference=skep-host:bookworm-*")
+                        "reference=skep-host:trixie-*")
                 .getFirst();
     }
 

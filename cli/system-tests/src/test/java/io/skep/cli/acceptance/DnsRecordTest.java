@@ -35,7 +35,6 @@ class DnsRecordTest {
             host "node" {
               for_each = { manager = "10.243.43.10", worker = "10.243.43.20" }
               driver "lab" {
-                system      = "debian:trixie"
                 with_engine = true
                 subnet      = "10.243.43.0/24"
                 address     = each.value

@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.NewestEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A topology copied into a test's own directory under a test-specific name, so that no other hosts are touched. Hosts
  * with that name that an interrupted test run left behind are removed first. Tests edit the topology's text as a user
- * would.
+ * would. A lab host that a test declares without a system gets the {@link NewestEngine}.
  */
 record Example(Path directory, String name) {
 
@@ -29,7 +30,7 @@ record Example(Path directory, String name) {
     /** Creates a topology from the given text under {@code root}. */
     static Example fromText(String text, String name, Path root) throws IOException, InterruptedException {
         Example example = createEmpty(name, root);
-        example.write(text);
+        example.write(NewestEngine.asDefaultIn(text));
         return example;
     }
 
@@ -51,15 +52,16 @@ record Example(Path directory, String name) {
     /** Replaces text that must occur exactly once in the topology. */
     void edit(String before, String after) {
         String text = text();
-        assertThat(text.split(java.util.regex.Pattern.quote(before), -1))
+        String written = NewestEngine.asDefaultIn(before);
+        assertThat(text.split(java.util.regex.Pattern.quote(written), -1))
                 .as("\"%s\" occurs exactly once in the topology", before)
                 .hasSize(2);
-        write(text.replace(before, after));
+        write(text.replace(written, NewestEngine.asDefaultIn(after)));
     }
 
     /** Appends text to the topology. */
     void append(String addition) {
-        write(text() + "\n" + addition);
+        write(text() + "\n" + NewestEngine.asDefaultIn(addition));
     }
 
     Skep skep() {

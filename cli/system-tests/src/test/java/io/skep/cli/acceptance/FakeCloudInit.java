@@ -1,6 +1,7 @@
 package io.skep.cli.acceptance;
 
 import io.skep.plans.local.LinuxCapabilities;
+import io.skep.plans.testing.NewestEngine;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -52,7 +53,7 @@ record FakeCloudInit(Entries config) {
         }
         args.addAll(List.of("--device-cgroup-rule", "a *:* rwm"));
         LinuxCapabilities.boundingSet().forEach(capability -> args.addAll(List.of("--cap-add", capability)));
-        args.addAll(List.of(System.getProperty("skep.host.image"), "sh", "-c"));
+        args.addAll(List.of(NewestEngine.image(), "sh", "-c"));
         args.add("if [ ! -e /etc/started ]; then\n" + bootScript()
                 + ": > /etc/started\nfi\nexec /usr/local/sbin/skep-host-init");
         lab.docker(args.toArray(String[]::new));

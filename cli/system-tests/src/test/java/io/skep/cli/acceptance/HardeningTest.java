@@ -29,7 +29,7 @@ class HardeningTest {
             }
 
             host "hard" {
-              driver "lab" { with_engine = true }
+              driver "lab" { system = "debian:bookworm"  with_engine = true }
               engine {
                 hardening = "cis"
                 preload   = [archive.web.file]
@@ -39,7 +39,7 @@ class HardeningTest {
             }
 
             host "plain" {
-              driver "lab" { with_engine = true }
+              driver "lab" { system = "debian:bookworm"  with_engine = true }
               engine { preload = [archive.web.file] }
               swarm { role = "worker" }
             }

@@ -41,7 +41,7 @@ class ImageBuildTest {
             }
 
             host "classic" {
-              driver "lab" { with_engine = true }
+              driver "lab" { system = "debian:bookworm"  with_engine = true }
               engine {}
               swarm { role = "manager" }
             }

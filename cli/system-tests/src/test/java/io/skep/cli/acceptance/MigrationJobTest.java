@@ -22,7 +22,7 @@ class MigrationJobTest {
               build = ["sh", "../images/make-image.sh", "images/tool.tar", "tool:1", "busybox-static"]
             }
             host "boss" {
-              driver "lab" { system = "debian:trixie"  engine_suite = "sid"  with_engine = true }
+              driver "lab" { with_engine = true }
               engine {
                 preload = [archive.tool.file]
                 %s

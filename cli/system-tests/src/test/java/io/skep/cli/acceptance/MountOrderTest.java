@@ -18,7 +18,7 @@ class MountOrderTest {
     private static final String HOST = """
             skep { name = "mountorder" }
             host "a" {
-              driver "lab" { system = "debian:trixie" }
+              driver "lab" {}
               engine {}
             }
             """;

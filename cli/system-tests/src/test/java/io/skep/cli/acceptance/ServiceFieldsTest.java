@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a service with nearly every field on a real engine, as well as jobs and every outcome of a rollout. */
+/** Tests a service with nearly every field on the oldest supported engine, as well as jobs and every outcome of a rollout. */
 @Tag("slow")
 @Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -33,7 +33,7 @@ class ServiceFieldsTest {
             }
 
             host "one" {
-              driver "lab" { with_engine = true }
+              driver "lab" { system = "debian:bookworm"  with_engine = true }
               engine { preload = [archive.web.file] }
               swarm {
                 role   = "manager"

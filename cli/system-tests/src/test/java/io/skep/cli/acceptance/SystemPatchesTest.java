@@ -48,6 +48,7 @@ class SystemPatchesTest {
             pack core 2
             pack docker.io 99
             echo 'deb [trusted=yes] file:/srv/archive ./' > /etc/apt/sources.list
+            rm /etc/apt/sources.list.d/sid.list
             touch /run/before
             docker volume create precious
             """;
@@ -70,6 +71,7 @@ class SystemPatchesTest {
             lab.exec(host, "sh", "-c", PUBLISH_UPDATES_SCRIPT);
         }
 
+        String engine = lab.exec("one", "dpkg-query", "-W", "docker.io").getFirst();
         lab.exec("two", "apt-mark", "unhold", "docker.io");
         String patched = NODE_BLOCKS.replace("on_destroy", "patch_level = \"2026-12\"  on_destroy");
         example.edit(NODE_BLOCKS, patched);
@@ -84,7 +86,7 @@ class SystemPatchesTest {
 
         for (String host : List.of("one", "two")) {
             assertThat(String.join(" ", lab.exec(host, "dpkg-query", "-W", "core", "docker.io")))
-                    .startsWith("core\t2 docker.io\t20.10.");
+                    .isEqualTo("core\t2 " + engine);
             assertThat(lab.exec(host, "ls", "/run")).doesNotContain("before");
         }
         assertThat(lab.nodes("one")).isEqualTo(Map.of("one", "Ready Active Leader", "two", "Ready Active"));
