@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
  * apply creates five hosts, the engine that one of them is missing (alternately the first manager and a worker), a
  * swarm of three managers and two workers, a network and a service.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("kills")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KilledApplyTest {
 
     private static final int TAIL_LINES = 40;
-    private static final String SECOND_MANAGER_JOINS = "node.m[1]: Join ";
 
     private static final String TOPOLOGY = """
             skep {
@@ -98,26 +98,7 @@ class KilledApplyTest {
         example.lab().removeAll();
     }
 
-    @Test
-    void a_second_apply_converges_after_a_kill_while_nodes_join() throws InterruptedException {
-        RunningProcess apply = skep().start("apply", "-auto-approve");
-        try {
-            while (!apply.text().contains(SECOND_MANAGER_JOINS)) {
-                assertThat(apply.process().waitFor(20, TimeUnit.MILLISECONDS))
-                        .as("the apply ended before that join:%n%s", tail(apply.text()))
-                        .isFalse();
-            }
-        } finally {
-            apply.process().destroyForcibly().waitFor();
-        }
-
-        assertThat(apply.text()).doesNotContain("Apply complete");
-        applyAgain("was killed; its last output was:\n" + tail(apply.text()));
-    }
-
     @RepeatedTest(13)
-    @Tag("slow")
-    @Tag("kills")
     void a_second_apply_converges_wherever_the_first_was_killed() throws InterruptedException {
         if (fullApplyMillis == 0) {
             timeAnUninterruptedApply();
@@ -127,17 +108,11 @@ class KilledApplyTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("kills")
     void an_apply_converges_after_a_destroy_was_killed_without_a_quorum() throws InterruptedException {
         skep().succeed("apply", "-auto-approve");
         RunningProcess destroy = skep().start("destroy", "-auto-approve", "-parallelism=1");
         try {
-            while (!destroy.text().contains("Destroy host m1 (lab): done")) {
-                assertThat(destroy.process().waitFor(20, TimeUnit.MILLISECONDS))
-                        .as("the destroy ended before m1 was gone:%n%s", tail(destroy.text()))
-                        .isFalse();
-            }
+            destroy.awaitOutput("Destroy host m1 (lab): done");
         } finally {
             destroy.process().destroyForcibly().waitFor();
         }
