@@ -247,6 +247,27 @@ count_tests() {
         }'
 }
 
+# timed NAME COMMAND...: runs a stage, and notes its time for print_times.
+timed() {
+    local began=$SECONDS status
+    # Not in a condition, where a failure inside the command would no longer end the script.
+    "${@:2}"
+    status=$?
+    mkdir -p target
+    printf '%5d s  %s\n' $((SECONDS - began)) "$1" >>target/stages
+    return "$status"
+}
+
+# Classes and stages run beside each other, so their times add up to more than the total.
+print_times() {
+    echo "Slowest test classes:"
+    find . -path '*/target/*surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + |
+        sed -E 's/.* name="([^"]*)".* time="([0-9]+).*/\2 \1/' | sort -rn | awk 'NR <= 15 { printf "%5d s  %s\n", $1, $2 }'
+    echo "Stages:"
+    cat target/stages
+    printf '%5d s  in all\n' "$SECONDS"
+}
+
 # Prints the simple name of each test class with a failure in its Surefire report.
 failed_classes() {
     find . -path '*/target/*surefire-reports/TEST-*.xml' -exec grep -lE '<testsuite .* (errors|failures)="[1-9]' {} + |
