@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that a cloud example produces its full plan without credentials, and that apply then says how to provide them.
  * skep runs in a separate process because drivers read the environment.
  */
+@Tag("long")
 class NoCredentialsTest {
 
     private static final Path EXAMPLES = Path.of(System.getProperty("skep.home"), "examples");

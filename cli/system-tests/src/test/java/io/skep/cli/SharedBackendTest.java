@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests several checkouts of one topology that share a backend. Those that use S3 need an installed skep, which has its client. */
+@Tag("long")
 class SharedBackendTest {
 
     private static final String THING = "thing \"a\" { color = \"canary-red\" }\n";

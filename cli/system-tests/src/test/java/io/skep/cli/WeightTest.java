@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that commands that should respond immediately load no heavy library. A single constant in a driver is enough
  * to make each of them a third slower.
  */
+@Tag("long")
 class WeightTest {
 
     private static final List<String> HEAVY_CLASS_PREFIXES = List.of(

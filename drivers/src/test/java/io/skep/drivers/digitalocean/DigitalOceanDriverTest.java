@@ -49,6 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Runs the driver contract and additional tests against an in-process mock that enforces DigitalOcean's published
  * specification.
  */
+@Tag("long")
 class DigitalOceanDriverTest extends PoweredContract {
 
     private static final JsonMapper JSON = new JsonMapper();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+@Tag("long")
 class HetznerDriverTest extends PoweredContract {
     private final FakeHetzner cloud = new FakeHetzner();
     private final HttpTransport transport = JdkHttpTransport.forCloud(Optional.empty());

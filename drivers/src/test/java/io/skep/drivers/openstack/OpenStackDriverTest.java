@@ -48,6 +48,7 @@ import tools.jackson.databind.JsonNode;
  * Runs the driver contract and additional tests against an in-process mock that enforces the published OpenStack API
  * references.
  */
+@Tag("long")
 class OpenStackDriverTest extends PoweredContract {
 
     private final FakeOpenStack cloud = new FakeOpenStack();

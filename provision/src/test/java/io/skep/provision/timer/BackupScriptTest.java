@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the backup scripts in a local shell, with the real restic unless a test needs it to fail, and a stub for the engine. */
+@Tag("long")
 class BackupScriptTest {
 
     private static final String VOLUME = "root/volumes/db";

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests machines of a plugin that runs as a separate process and speaks the protocol of Docker Machine's Go plugins.
  * The hosts are simulated.
  */
+@Tag("long")
 class PluginTest {
     @TempDir
     private Path directory;

@@ -10,10 +10,12 @@ import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the command lines that other programs are known to run against docker-machine. */
+@Tag("long")
 class ScriptsTest {
     @TempDir
     private Path directory;

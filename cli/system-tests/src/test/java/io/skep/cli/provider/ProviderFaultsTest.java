@@ -26,10 +26,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real providers that are missing, crash, hang or lose their skep. The REST provider calls a server in this process. */
+@Tag("long")
 class ProviderFaultsTest {
     private static final String PASSWORD = "resource \"random_password\" \"db\" { length = 30 }\n";
 

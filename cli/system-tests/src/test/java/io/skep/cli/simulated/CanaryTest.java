@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Guarantee 7 for every field of every block: a sensitive value is either refused as such, or works like a plain one
  * and appears in no output, page or stored file. Only the fields listed here may be stored, with a warning. The fields come from the schemas.
  */
+@Tag("long")
 class CanaryTest {
     private static final List<String> QUERIES = List.of(
             "status",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Verifies that each of the {@link ComposeKinds} can be applied on the simulated fleet, and that the next plan is
  * empty.
  */
+@Tag("long")
 class ComposeFilesTest extends CommandFixture {
 
     private static final String HOSTS = """

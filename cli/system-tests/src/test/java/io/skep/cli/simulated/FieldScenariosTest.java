@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the field scenarios on the simulated fleet, including those that need a plugin or an image that no lab provides.
  */
+@Tag("long")
 class FieldScenariosTest extends FieldScenarios {
     /** Fields that have only one valid value, or that keep the value with which their resource was created. */
     private static final Set<String> SINGLE_VALUE_FIELDS = Set.of("swarm.external_ca.protocol", "volume.name");

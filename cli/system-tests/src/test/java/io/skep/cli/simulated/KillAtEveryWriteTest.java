@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Kills a process before and after every write of the state and the journal, and verifies that the next process resumes
  * from there.
  */
+@Tag("long")
 class KillAtEveryWriteTest {
 
     private static final String SMALL = "alpha=manager bravo=manager charlie=manager delta=worker +web=1 :version=28.5";

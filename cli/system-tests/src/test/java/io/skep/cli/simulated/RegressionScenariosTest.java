@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Replays scenarios that once violated an invariant. They are files written by failing random runs and copied to {@code
  * src/test/resources/scenarios}.
  */
+@Tag("long")
 class RegressionScenariosTest {
 
     static List<Path> scenarios() throws IOException {

@@ -6,9 +6,11 @@ import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bounds the remote calls of the commands that users wait for, because each costs a round trip to a distant host. */
+@Tag("long")
 class RemoteCallsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

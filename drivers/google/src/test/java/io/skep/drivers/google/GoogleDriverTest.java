@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the driver contract against a mock Compute Engine that is accessed over HTTP and can drop responses. */
+@Tag("long")
 class GoogleDriverTest extends PoweredContract {
 
     private final FakeCompute compute = new FakeCompute();

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that, wherever skep is killed, the next plan and apply converge: nothing is created twice, nothing is
  * orphaned, and the following plan is empty.
  */
+@Tag("long")
 class CrashTest {
     private static final FakeTopologyBuilder SMALL = new FakeTopologyBuilder()
             .resource("host.h", "size", "small")
