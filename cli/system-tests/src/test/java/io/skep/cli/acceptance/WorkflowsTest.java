@@ -284,7 +284,7 @@ class WorkflowsTest {
         assertThat(plan.text())
                 .contains("changed outside of skep")
                 .contains("service.pinned")
-                .contains("node.m1")
+                .contains("node.n[\"m1\"]")
                 .containsPattern("replicas\\s+= 3 -> 1")
                 .containsPattern("zone\"?]?\\s+= \"b\" -> \"a\"");
 
