@@ -22,7 +22,7 @@ has_data() { [ -n "$(find "$volume/_data" -mindepth 1 2> /dev/null | head -n 1)"
 bytes() { if [ -d "$1" ]; then echo $(($(du -sk "$1" 2> /dev/null | cut -f 1) * 1024)); else echo 0; fi; }
 flush() { sync -f "$root" 2> /dev/null || sync; }
 tasks() { docker ps --quiet --filter "volume=$name" --filter label=com.docker.swarm.task; }
-keepers() { docker ps --quiet --filter "label=io.skep.keeper=$name" "$@"; }
+keepers() { docker ps --quiet --filter "label=io.skep.keeper=$1" "$2"; } # VOLUME OPTION
 # shellcheck disable=SC2016 # a Go template
 labels() { docker volume inspect --format '{{range $key, $value := .Labels}}{{if ne $key "io.skep.incoming"}}--label={{$key}}={{$value}}{{println}}{{end}}{{end}}' "$1" 2> /dev/null || :; }
 newer() { if find "$1" -cnewer "$1" > /dev/null 2>&1; then find . -cnewer "$@"; else find . -newer "$@"; fi; }
@@ -36,28 +36,28 @@ users() {
 # The engine removes or prunes any volume that no container refers to, and prunes any container that does not run. So an idle
 # container, the keeper, mounts the volume. Its image is the host's own shell, because there may be no registry. Its name leaves
 # out the volume's, so that `docker ps --filter name=db` still finds only the service's tasks.
-keep() {
-    [ -z "$(keepers --filter status=running)" ] || return 0
-    release
+keep() { # VOLUME [LABEL], which it gets if a prune has just removed it
+    [ -z "$(keepers "$1" --filter=status=running)" ] || return 0
+    release "$1"
     shell=$(command -v sh)
     for each in "$shell" $(ldd "$shell" 2> /dev/null | grep -o '/[^ ]*'); do
         (umask 022; mkdir -p "$run/image${each%/*}" && cp -L "$each" "$run/image$each") || break
     done
-    tar -C "$run/image" -cf - . | docker import - "$(keeper)" > "$run/log" 2>&1 &&
-        docker run --detach --interactive --name "$(keeper)" --label "io.skep.keeper=$name" --restart always --stop-signal KILL \
+    tar -C "$run/image" -cf - . | docker import - "$(keeper "$1")" > "$run/log" 2>&1 &&
+        docker run --detach --interactive --name "$(keeper "$1")" --label "io.skep.keeper=$1" --restart always --stop-signal KILL \
             --network none --log-driver none --read-only --user 65534 --cap-drop ALL --security-opt no-new-privileges \
-            --memory 32m --cpu-shares 2 --pids-limit 32 --mount "type=volume,source=$name,target=/volume,readonly,volume-nocopy" \
-            "$(keeper)" "$shell" -c 'read -r line' > "$run/log" 2>&1 9>&- ||
-        echo "warning: volume $name can be pruned, because its keeper did not start: $(tail -n 3 "$run/log" | tr '\n' ' ')" >&2
+            --memory 32m --cpu-shares 2 --pids-limit 32 --mount "type=volume,source=$1,target=/volume,readonly,volume-nocopy${2:+,volume-label=$2}" \
+            "$(keeper "$1")" "$shell" -c 'read -r line' > "$run/log" 2>&1 9>&- ||
+        echo "warning: volume $1 can be pruned, because its keeper did not start: $(tail -n 3 "$run/log" | tr '\n' ' ')" >&2
     rm -rf "$run/image"
 }
 
-keeper() { echo "skep-keeper-$(printf %s "$name" | cksum | cut -d ' ' -f 1)"; }
+keeper() { echo "skep-keeper-$(printf %s "$1" | cksum | cut -d ' ' -f 1)"; }
 
-release() {
-    kept=$(keepers --all)
+release() { # VOLUME
+    kept=$(keepers "$1" --all)
     [ -z "$kept" ] || docker rm --force $kept > /dev/null
-    [ -z "$(docker images --quiet "$(keeper)")" ] || docker rmi "$(keeper)" > /dev/null
+    [ -z "$(docker images --quiet "$(keeper "$1")")" ] || docker rmi "$(keeper "$1")" > /dev/null
 }
 
 mark() {
@@ -79,11 +79,10 @@ rename() {
     for each in "$root/$2/_data" "$root/$2/stopped" "$root/$2"; do [ ! -d "$each" ] || rmdir "$each"; done
     mv "$root/$1" "$root/$2"
     sync "$root"
-    if [ "$1" = "$name" ]; then unregister "$1"; else docker volume rm --force "$1" > /dev/null; fi
+    if [ "$1" = "$name" ]; then unregister "$1"; else release "$1"; docker volume rm --force "$1" > /dev/null; fi
 }
 
 retire() {
-    release
     [ -n "$(generation "$volume")" ] || has_data || { rm -f "$volume/skep-series"; return; }
     old=$name.old-$(date -u +%Y%m%d-%H%M%S)
     while [ -e "$root/$old" ]; do sleep 1; old=$name.old-$(date -u +%Y%m%d-%H%M%S); done
@@ -110,12 +109,15 @@ begin() {
 
 settle() {
     if [ "$(generation "$volume")" = 0 ]; then
-        release
+        release "$name"
         find "$volume/_data" -mindepth 1 -maxdepth 1 -exec rm -rf {} +
         rm -f "$volume/skep-series" "$volume/skep-copy"
         unregister "$name"
     fi
     if [ -n "$(generation "$incoming")" ]; then
+        # Both names have a keeper throughout, so no prune finds the data under either. A keeper never reads what it has mounted.
+        docker volume create $(labels "$staged") "$name" > /dev/null
+        keep "$name"
         retire
         rename "$staged" "$name"
     fi
@@ -153,9 +155,13 @@ stage() {
     [ "$staged" = "$name.incoming" ] ||
         echo "note: the volume $name.incoming is left alone. If a move or restore by skep 0.3.0 left it, remove it with docker volume rm" >&2
     docker volume create "$@" --label "io.skep.incoming=$name" "$staged" > /dev/null
+    keep "$staged" "io.skep.incoming=$name"
 }
 
-discard() { [ ! -d "$incoming" ] || docker volume rm --force "$staged" > /dev/null; }
+discard() {
+    release "$staged"
+    [ ! -d "$incoming" ] || docker volume rm --force "$staged" > /dev/null
+}
 
 # The sender can write to this one directory, and cannot read it.
 serve() {
@@ -212,7 +218,7 @@ read | measure)
         # shellcheck disable=SC2016 # a Go template
         say_each driver "$(docker volume inspect --format '{{.Driver}}{{if .Options}} with options{{end}}' "$name" 2> /dev/null || :)"
         if has_data; then say unmarked; fi
-    elif kept=$(keepers --filter status=running) && [ -z "$kept" ]; then
+    elif kept=$(keepers "$name" --filter=status=running) && [ -z "$kept" ]; then
         say unkept
     fi
     if [ -d "$incoming" ] || [ -e "$run/key" ] || [ -e "$run/authorized" ]; then say leftover; fi
@@ -228,14 +234,14 @@ mark) # GENERATION, and SERIES unless the copy is marked already
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
     [ -n "$(generation "$volume")" ] || ln -sfn "$2" "$volume/skep-series"
     mark "$volume" "$1"
-    keep ;;
+    keep "$name" ;;
 anonymous)
     running=$(users)
     say_each user "$running"
     found=$(anonymous_volumes "$root" "$name")
     say_each anonymous "$found" ;;
-keep) begin; [ -z "$(generation "$volume")" ] || keep ;;
-release) release ;;
+keep) begin; [ -z "$(generation "$volume")" ] || keep "$name" ;;
+release) release "$name" ;;
 key)
     begin; close
     command -v rsync > /dev/null || die 'rsync is not installed'
@@ -245,7 +251,7 @@ receive) # USER KEY [LABEL...]
     command -v rsync > /dev/null || die 'rsync is not installed'
     user=$1 key=$2
     shift 2
-    if [ -d "$incoming/_data" ]; then say resumed; else discard; stage "$@"; fi
+    if [ -d "$incoming/_data" ]; then say resumed; keep "$staged"; else discard; stage "$@"; fi
     serve
     keys=$(getent passwd "$user" | cut -d : -f 6)/.ssh/authorized_keys
     [ -n "$key" ] && [ -w "$keys" ] || exit 0
@@ -295,13 +301,14 @@ commit) # GENERATION SERIES
     flush
     mark "$incoming" "$1"
     settle
-    keep
+    [ "$(generation "$volume")" = "$1" ] || die 'the new copy was removed, as by a prune'
+    keep "$name"
     : > "$run/committed" ;;
 written)
     cd "$volume/_data"
     if [ ! -e "$run/committed" ] || [ -n "$(newer "$run/committed" | head -n 1)" ]; then say written; fi ;;
 close) begin; discard; close ;;
-retire) begin; retire ;;
+retire) begin; release "$name"; retire ;;
 erase)
     begin; discard; close
     [ -z "$(generation "$volume")" ] || { mark "$volume" 0; settle; } ;;

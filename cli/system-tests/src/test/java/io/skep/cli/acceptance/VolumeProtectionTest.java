@@ -191,18 +191,32 @@ class VolumeProtectionTest {
 
     @Test
     @Order(6)
+    void a_move_survives_prunes_on_the_new_host() throws Exception {
+        shell("bravo", "systemd-run --unit pruning sh -c 'while sleep 0.1; do docker volume prune -af; done'");
+        example.edit("m[\"alpha\"]", "m[\"bravo\"]");
+
+        apply();
+
+        shell("bravo", "systemctl stop pruning");
+        assertThat(shell("bravo", "docker exec " + TASK + " cat /data/rows")).containsExactly("42");
+        assertThat(shell("bravo", KEEPERS)).hasSize(2);
+    }
+
+    @Test
+    @Order(7)
     void the_keeper_goes_when_the_volume_is_forgotten_or_destroyed() throws Exception {
         String removed = "removed { from = volume.books  lifecycle { destroy = false } }";
-        example.edit(VOLUME, removed);
+        String volume = VOLUME.replace("alpha", "bravo");
+        example.edit(volume, removed);
         apply();
-        assertThat(shell("alpha", KEEPERS + "; cat " + DATA + "/rows")).containsExactly("42");
+        assertThat(shell("bravo", KEEPERS + "; cat " + DATA + "/rows")).containsExactly("42");
 
-        example.edit(removed, VOLUME);
+        example.edit(removed, volume);
         apply();
-        assertThat(shell("alpha", KEEPERS)).hasSize(2);
+        assertThat(shell("bravo", KEEPERS)).hasSize(2);
 
         skep.succeed("destroy", "-auto-approve", "-target=volume.books");
-        assertThat(shell("alpha", KEEPERS + "; docker volume ls -qf 'name=^books$'"))
+        assertThat(shell("bravo", KEEPERS + "; docker volume ls -qf 'name=^books$'"))
                 .isEmpty();
     }
 
