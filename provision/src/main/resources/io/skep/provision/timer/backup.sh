@@ -16,10 +16,14 @@ put_back() {
     if [ -L "$volume/_data" ]; then rm "$volume/_data"; elif [ -d "$volume/_data" ]; then rmdir "$volume/_data"; fi && mv "$volume/stopped/_data" "$volume/_data"
 }
 
+# It has failed to start if the engine restarted while the data was aside.
+start_keeper() { for each in $(containers --all --quiet --filter label=io.skep.keeper); do docker start "$each" > /dev/null 8>&- || :; done; }
+
 resume() {
     $aside || return 0
     aside=false
     put_back || return 1
+    start_keeper
     for each in $others; do docker start "$each" > /dev/null 8>&- || echo "cannot start the container $each again"; done
 }
 
@@ -160,7 +164,7 @@ back_up() { # [now]
     failure=
 }
 
-# This runs every minute, because a power loss can leave the data aside. The keeper has then failed to start.
+# This runs every minute, because a power loss can leave the data aside.
 if [ -d "$volume/stopped/_data" ]; then
-    (lock -n || exit 0; put_back; for each in $(containers --all --quiet --filter label=io.skep.keeper); do docker start "$each" 8>&- || :; done)
+    (lock -n || exit 0; put_back; start_keeper)
 fi
