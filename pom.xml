@@ -36,9 +36,9 @@
 
     <!-- docs/development/README.md explains the tags. -->
     <tests.excluded>lab,plugins,slow,apk</tests.excluded>
-    <!-- How many test classes of a module run at once. -->
-    <tests.forks>1C</tests.forks>
-    <!-- Most tests end before the optimizing JIT compiler pays off. ./dev soak turns it on. -->
+    <!-- How many test classes of a module run at once. Each JVM has to warm up, so only the large modules have several. -->
+    <tests.forks>1</tests.forks>
+    <!-- The optimizing JIT compiler costs more than it gains, even in cli/system-tests. ./dev soak turns it on. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.heap/>
 

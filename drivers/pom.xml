@@ -12,6 +12,10 @@
   <name>skep drivers</name>
   <description>Creates, finds and destroys hosts.</description>
 
+  <properties>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>

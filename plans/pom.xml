@@ -15,6 +15,7 @@
   <properties>
     <!-- A small heap, so that a test fails if hostile input uses too much memory. -->
     <tests.heap>-Xmx400m -Xmn100m</tests.heap>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

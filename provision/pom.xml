@@ -15,6 +15,7 @@
   <properties>
     <!-- Generating an RSA key takes seconds without the optimizing compiler. -->
     <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

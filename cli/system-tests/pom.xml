@@ -15,8 +15,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The optimizing compiler pays off only for digests and keys. The JVM would print each method that it leaves out. -->
-    <tests.compiler>-XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.json -XX:-DisplayVMOutput</tests.compiler>
+    <!-- Some of its tests wait for hosts and programs. -->
+    <tests.forks>3</tests.forks>
   </properties>
 
   <dependencies>

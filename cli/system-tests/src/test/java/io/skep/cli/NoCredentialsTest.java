@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that a cloud example produces its full plan without credentials, and that apply then says how to provide them.
  * skep runs in a separate process because drivers read the environment.
  */
-@Tag("long")
+@Tag("lab")
 class NoCredentialsTest {
 
     private static final Path EXAMPLES = Path.of(System.getProperty("skep.home"), "examples");
@@ -39,7 +39,10 @@ class NoCredentialsTest {
         "digitalocean, export DIGITALOCEAN_TOKEN=...",
         "hetzner, export HCLOUD_TOKEN=...",
         "openstack, . openrc.sh",
-        "plugin, Cannot find docker-machine-driver-linode on the PATH. Install the plugin"
+        "plugin, Cannot find docker-machine-driver-linode on the PATH. Install the plugin",
+        "aws, Run `aws configure`",
+        "google, Run `gcloud auth application-default login`",
+        "jclouds, Run `export CLOUDSTACK_KEY=...`"
     })
     void plan_succeeds_and_apply_reports_what_is_missing(String example, String expectedMessage) throws Exception {
         Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), directory.resolve("main.hcl"));
@@ -53,18 +56,6 @@ class NoCredentialsTest {
         assertThat(apply.output()).contains(expectedMessage).doesNotContain("a bug in skep");
     }
 
-    @Tag("lab")
-    @ParameterizedTest
-    @CsvSource({
-        "aws, Run `aws configure`",
-        "google, Run `gcloud auth application-default login`",
-        "jclouds, Run `export CLOUDSTACK_KEY=...`"
-    })
-    void plan_succeeds_and_apply_reports_what_is_missing_with_an_installed_driver(
-            String example, String expectedMessage) throws Exception {
-        plan_succeeds_and_apply_reports_what_is_missing(example, expectedMessage);
-    }
-
     private static String expectedSummary(String example) throws IOException {
         try (Stream<String> lines = Files.lines(EXAMPLES.resolve(example).resolve("expected.plan"))) {
             return lines.filter(line -> line.startsWith("Plan: ")).findFirst().orElseThrow();
@@ -72,17 +63,8 @@ class NoCredentialsTest {
     }
 
     private Result run(String... args) throws IOException, InterruptedException {
-        ProcessBuilder skep = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dskep.installation=" + System.getProperty("skep.installation"),
-                // Cloud CLIs store credentials under the home directory.
-                "-Duser.home=" + directory,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "-chdir=" + directory);
+        ProcessBuilder skep =
+                new ProcessBuilder(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + directory);
         skep.command().addAll(List.of(args));
         skep.environment().keySet().removeIf(name -> CREDENTIALS.matcher(name).matches());
         skep.environment().putAll(anonymousEnvironment());
@@ -95,10 +77,18 @@ class NoCredentialsTest {
     private Map<String, String> anonymousEnvironment() {
         String missingFile = directory.resolve("none").toString();
         return Map.of(
-                "AWS_CONFIG_FILE", missingFile,
-                "AWS_SHARED_CREDENTIALS_FILE", missingFile,
-                "AWS_EC2_METADATA_DISABLED", "true",
-                "NO_GCE_CHECK", "true",
-                "SKEP_VAR_ssh_from", "[\"198.51.100.7/32\"]");
+                // Cloud CLIs store credentials under the home directory.
+                "SKEP_JAVA_OPTS",
+                "-Duser.home=" + directory,
+                "AWS_CONFIG_FILE",
+                missingFile,
+                "AWS_SHARED_CREDENTIALS_FILE",
+                missingFile,
+                "AWS_EC2_METADATA_DISABLED",
+                "true",
+                "NO_GCE_CHECK",
+                "true",
+                "SKEP_VAR_ssh_from",
+                "[\"198.51.100.7/32\"]");
     }
 }
