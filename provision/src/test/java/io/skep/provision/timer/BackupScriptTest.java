@@ -84,7 +84,10 @@ class BackupScriptTest {
                 .containsExactly(".", "./_data", "./_data/dump", "./_data/table", "a $dump");
         assertThat(restic("snapshots --no-lock")).contains("other");
         assertThat(run("cat calls").lines())
-                .containsExactly("stop _data skep-copy stopped", "start keeper _data skep-copy stopped", "start plain _data skep-copy stopped");
+                .containsExactly(
+                        "stop _data skep-copy stopped",
+                        "start keeper _data skep-copy stopped",
+                        "start plain _data skep-copy stopped");
         assertThatThrownBy(() -> snapshots(BackupSpec.of(spec("other", Entries.NONE))))
                 .hasMessageEndingWith(": wrong password or no key found");
     }
