@@ -1,11 +1,12 @@
 #!/bin/sh
 # Lays out an installation of skep from the jars that Maven built. Does nothing if DESTINATION was staged from the same inputs.
-# usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink
+# usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink|bare
 #   BUILD-DIRECTORY  of each module: target, or target/quick
 #   link             runtime/ is a symbolic link to JAVA_HOME
 #   jlink            runtime/ is a Java runtime of its own
+#   bare             as link, without the start-up caches
 set -eu
-usage="usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink"
+usage="usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink|bare"
 built=${1:?$usage} stage=${2:?$usage} runtime=${3:?$usage}
 home=$(cd "$(dirname "$0")/.." && pwd)
 launcher=$home/cli/packaging/src/launcher
@@ -75,18 +76,20 @@ class_path=
 while read -r jar; do class_path=$class_path${class_path:+:}$stage/lib/$jar; done <"$stage/lib/classpath"
 
 case $runtime in
-link) ln -s "$JAVA_HOME" "$stage/runtime" ;;
+link | bare) ln -s "$JAVA_HOME" "$stage/runtime" ;;
 jlink) link_runtime ;;
 *) say "$usage" && exit 2 ;;
 esac
 
-say "creating the start-up caches"
 # A cache is valid only for jars with the modification times that it saw, and packages give every file the build's timestamp.
 timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$home/pom.xml")
 touch -d "$timestamp" "$stage"/lib/*.jar "$stage"/lib/providers/*.jar
-(create_cache version && create_cache validate) &
-create_cache skep
-wait $!
+if [ "$runtime" != bare ]; then
+    say "creating the start-up caches"
+    (create_cache version && create_cache validate) &
+    create_cache skep
+    wait $!
+fi
 # Whatever the builder's umask, every user may run an installation.
 chmod -R u+w,go+rX,go-w "$stage"
 echo "$inputs" >"$stage/.inputs"
