@@ -1,12 +1,16 @@
 package io.skep.swarm.rules;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageType;
 import io.skep.swarm.node.drain.DrainNode;
@@ -15,6 +19,7 @@ import io.skep.swarm.service.UpdateService;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Drains the nodes that leave before a service with a built or preloaded image is created or updated. Those nodes get no
@@ -41,11 +46,26 @@ public final class DrainsBeforeRollouts implements OrderRule {
 
     private static boolean rollsOutLocalImage(Step step, PlanContext context) {
         return switch (step) {
-            case CreateService create -> hasLocalImage(create.spec());
+            case CreateService create -> hasLocalImage(create.spec()) || mayBePreloaded(create.spec(), context);
             case UpdateService update ->
-                hasLocalImage(context.spec(update.address()).orElse(update.spec()));
+                hasLocalImage(context.spec(update.address()).orElse(update.spec()))
+                        || (context.change(update.address()) instanceof Change.Update change
+                                && change.differences().stream()
+                                        .map(Difference::path)
+                                        .anyMatch("image"::equals)
+                                && mayBePreloaded(change.after(), context));
             default -> false;
         };
+    }
+
+    /** A plan pins every new image that no archive can contain. */
+    private static boolean mayBePreloaded(Entries service, PlanContext context) {
+        return !ServiceSpec.of(service).image().contains("@")
+                && context.desiredAddresses(Kinds.ENGINE).stream()
+                        .flatMap(engine -> context.spec(engine).stream())
+                        .anyMatch(engine -> Stream.of("preload", "bundle")
+                                .map(engine::get)
+                                .anyMatch(source -> !(source instanceof Value.Nothing)));
     }
 
     private static boolean hasLocalImage(Entries service) {

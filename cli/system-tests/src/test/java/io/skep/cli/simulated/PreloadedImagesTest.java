@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that skep neither queries nor resolves a registry for an image that the topology preloads. */
 class PreloadedImagesTest {
@@ -54,6 +56,38 @@ class PreloadedImagesTest {
                 .containsSubsequence("Load image archives on w", "Load image archives on w", "Update service web");
         assertThat(lookups(fleet)).isEmpty();
         assertThat(deployed(fleet)).containsExactly("web:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"never, front", "changed, proxy"})
+    void an_archive_that_fails_to_build_leaves_a_renamed_service_running(String policy, String running)
+            throws Exception {
+        Fleet fleet = fleet(
+                ARCHIVE + "service \"proxy\" { image = \"nginx:1\"  resolve_image = \"" + policy + "\" }\n", "web:1");
+        fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
+        apply(fleet);
+        fleet.edit("first.tar", "absent.tar");
+        fleet.edit("proxy", "front");
+
+        assertThat(fleet.run("apply", "-auto-approve").exit()).isNotZero();
+
+        assertThat(fleet.swarm().objects("services"))
+                .map(service -> service.at("/Spec/Name").asString())
+                .containsExactly(running);
+    }
+
+    @Test
+    void a_node_that_leaves_is_drained_before_a_preloaded_image_is_rolled_out() throws Exception {
+        String extra = "host \"x\" {\ndriver \"simulated\" {}\n" + PRELOADING + WORKER + "\n}\n";
+        Fleet fleet = fleet(ARCHIVE + WEB + extra, "web:1");
+        fleet.edit(ENGINE, PRELOADING);
+        apply(fleet);
+        writeArchive("second.tar", "web:2");
+        fleet.edit("first.tar", "second.tar");
+        fleet.edit("web:1", "web:2");
+        fleet.edit(extra, "");
+
+        assertThat(apply(fleet)).containsPattern("(?s)Drain x[^\n]*: done.*Update service web \\.\\.\\.");
     }
 
     @Test

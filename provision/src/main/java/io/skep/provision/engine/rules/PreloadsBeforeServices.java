@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.PreloadImages;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Loads new archives on the swarm's nodes before a service gets an image that they may contain. A service depends only
@@ -25,8 +26,14 @@ public final class PreloadsBeforeServices implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        List<Node> rollouts = context.desiredAddresses(Kinds.SERVICE).stream()
+        List<Address> waiting = context.desiredAddresses(Kinds.SERVICE).stream()
+                .filter(service -> context.dependencies(service).stream().noneMatch(needed -> needed.is(Kinds.IMAGE)))
                 .filter(service -> getsUnpinnedImage(context, service))
+                .toList();
+        // One of those may take the place of a service that is removed, which must not stop any earlier.
+        Stream<Address> removed = context.addresses(Kinds.SERVICE).stream()
+                .filter(service -> !waiting.isEmpty() && context.change(service) instanceof Change.Delete);
+        List<Node> rollouts = Stream.concat(waiting.stream(), removed)
                 .flatMap(service -> graph.steps(service).stream())
                 .toList();
         for (Node node : graph.steps()) {
@@ -51,9 +58,11 @@ public final class PreloadsBeforeServices implements OrderRule {
         };
     }
 
+    /** Under any other policy than the default, no archive decides whether a registry is asked. */
     private static boolean isUnpinned(Entries service) {
-        return Values.textOf(service, IMAGE)
-                .filter(image -> image.contains("@"))
-                .isEmpty();
+        return Values.textOf(service, "resolve_image").orElse("changed").equals("changed")
+                && Values.textOf(service, IMAGE)
+                        .filter(image -> image.contains("@"))
+                        .isEmpty();
     }
 }
