@@ -59,9 +59,8 @@ class PreloadedImagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"never, front", "changed, proxy"})
-    void an_archive_that_fails_to_build_leaves_a_renamed_service_running(String policy, String running)
-            throws Exception {
+    @CsvSource({"never", "changed"})
+    void an_archive_that_fails_to_build_leaves_a_renamed_service_running(String policy) throws Exception {
         Fleet fleet = fleet(
                 ARCHIVE + "service \"proxy\" { image = \"nginx:1\"  resolve_image = \"" + policy + "\" }\n", "web:1");
         fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
@@ -73,18 +72,29 @@ class PreloadedImagesTest {
 
         assertThat(fleet.swarm().objects("services"))
                 .map(service -> service.at("/Spec/Name").asString())
-                .containsExactly(running);
+                .containsExactly("proxy");
+    }
+
+    @Test
+    void a_rebuilt_archive_is_loaded_before_an_update_that_keeps_the_tag() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
+        fleet.edit(ENGINE + WORKER, PRELOADING + WORKER);
+        apply(fleet);
+        fleet.edit("first.tar", "absent.tar");
+        fleet.edit("\"web:1\" }", "\"web:1\"  force_update = 1 }");
+
+        assertThat(fleet.run("apply", "-auto-approve").out())
+                .contains("force_update")
+                .doesNotContain("Update service web");
     }
 
     @Test
     void a_node_that_leaves_is_drained_before_a_preloaded_image_is_rolled_out() throws Exception {
         String extra = "host \"x\" {\ndriver \"simulated\" {}\n" + PRELOADING + WORKER + "\n}\n";
-        Fleet fleet = fleet(ARCHIVE + WEB + extra, "web:1");
+        Fleet fleet = fleet(ARCHIVE + WEB.replace("web:1", "old:1") + extra, "web:1");
         fleet.edit(ENGINE, PRELOADING);
         apply(fleet);
-        writeArchive("second.tar", "web:2");
-        fleet.edit("first.tar", "second.tar");
-        fleet.edit("web:1", "web:2");
+        fleet.edit("old:1", "web:1");
         fleet.edit(extra, "");
 
         assertThat(apply(fleet)).containsPattern("(?s)Drain x[^\n]*: done.*Update service web \\.\\.\\.");

@@ -15,20 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Loads new archives on the swarm's nodes before a service gets an image that they may contain. A service depends only
- * on the managers' engines, so it could otherwise ask a registry about an image whose archive is still being built. A
+ * Loads new archives on the swarm's nodes before a service whose image they may contain is created or updated. A service depends only
+ * on the managers' engines, so it could otherwise start an old build, or ask a registry about an image whose archive is still being built. A
  * node that joins needs no rule, because services wait for it anyway.
  *
  * <p>Runs after the other rules, and gives way to their order.
  */
 public final class PreloadsBeforeServices implements OrderRule {
-    private static final String IMAGE = "image";
-
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Address> waiting = context.desiredAddresses(Kinds.SERVICE).stream()
                 .filter(service -> context.dependencies(service).stream().noneMatch(needed -> needed.is(Kinds.IMAGE)))
-                .filter(service -> getsUnpinnedImage(context, service))
+                .filter(service -> changesWithUnpinnedImage(context, service))
                 .toList();
         // One of those may take the place of a service that is removed, which must not stop any earlier.
         Stream<Address> removed = context.addresses(Kinds.SERVICE).stream()
@@ -46,23 +44,18 @@ public final class PreloadsBeforeServices implements OrderRule {
         return List.of();
     }
 
-    private static boolean getsUnpinnedImage(PlanContext context, Address service) {
+    private static boolean changesWithUnpinnedImage(PlanContext context, Address service) {
         return switch (context.change(service)) {
             case Change.Create create -> isUnpinned(create.after());
             case Change.Replace replace -> isUnpinned(replace.after());
-            case Change.Update update ->
-                isUnpinned(update.after())
-                        && update.differences().stream()
-                                .anyMatch(difference -> difference.path().equals(IMAGE));
+            case Change.Update update -> isUnpinned(update.after());
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
-    /** Under any other policy than the default, no archive decides whether a registry is asked. */
     private static boolean isUnpinned(Entries service) {
-        return Values.textOf(service, "resolve_image").orElse("changed").equals("changed")
-                && Values.textOf(service, IMAGE)
-                        .filter(image -> image.contains("@"))
-                        .isEmpty();
+        return Values.textOf(service, "image")
+                .filter(image -> image.contains("@"))
+                .isEmpty();
     }
 }
