@@ -5,6 +5,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.document.SwarmService;
@@ -65,12 +66,23 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
         }
         if (hadOverlayConnectivity(context)) {
             context.progress(
-                    OverlayProbe.probeFrom(context, address) == OverlayProbe.Outcome.CONNECTED
+                    awaitOverlay(context)
                             ? "note: overlay traffic flows to and from " + address.label()
                             : "warning: no other node currently responds to " + address.label()
                                     + " over the overlay network");
         }
         return PreDrainSnapshot.cleared();
+    }
+
+    /** After a manager's restart, the other nodes take a while to report that they are ready. */
+    private boolean awaitOverlay(ApplyContext context) throws RemoteException, InterruptedException {
+        Backoff backoff = context.backoff(Duration.ofSeconds(30), Duration.ofSeconds(2));
+        while (OverlayProbe.probeFrom(context, address) != OverlayProbe.Outcome.CONNECTED) {
+            if (!backoff.awaitNext()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void awaitRecovery(ApplyContext context, String id) throws RemoteException, InterruptedException {
