@@ -274,6 +274,12 @@ failed_classes() {
         sed -E 's/\.xml$//; s/[$].*//; s/.*\.//' | sort -u
 }
 
+# Repeats the start of each failure, because the end of a long log is all that some readers get.
+print_failures() {
+    find . -path '*/target/*surefire-reports/*.txt' -exec grep -hE -A 25 '<<< (FAILURE|ERROR)!$' {} + |
+        grep -v '^[[:space:]]*at \(org\|java\)\.' | cut -c 1-400 | head -n 120 || :
+}
+
 # run_tests COMMAND...: fails if the command fails or runs no test.
 run_tests() {
     local verdict=0

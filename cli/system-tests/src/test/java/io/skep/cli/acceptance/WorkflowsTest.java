@@ -180,8 +180,31 @@ class WorkflowsTest {
         assertPlanIsEmpty();
     }
 
+    /** Before the upgrade, after which the swarm goes on starting and removing containers by itself. */
     @Test
     @Order(2)
+    void the_second_plan_is_empty_and_writes_nothing() throws Exception {
+        byte[] state = Files.readAllBytes(example.directory().resolve(".skep/state.json"));
+        List<String> versions = lab.objectVersions("m1");
+        long startSeconds = System.currentTimeMillis() / 1000;
+
+        Result plan = run("plan", "-detailed-exitcode");
+
+        assertThat(plan.exitCode()).as(plan.text()).isZero();
+        assertThat(plan.text()).contains("No changes");
+        assertThat(lab.objectVersions("m1")).isEqualTo(versions);
+        assertThat(Files.readAllBytes(example.directory().resolve(".skep/state.json")))
+                .isEqualTo(state);
+        long endSeconds = System.currentTimeMillis() / 1000;
+        for (String host : HOSTS) {
+            assertThat(lab.exec(host, "docker", "events", "--since", "" + startSeconds, "--until", "" + endSeconds))
+                    .as("events on %s while planning", host)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    @Order(3)
     @Tag("slow")
     @Tag("upgrades")
     void rolls_back_a_failed_canary_and_leaves_the_other_hosts_unchanged() throws Exception {
@@ -216,7 +239,7 @@ class WorkflowsTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void upgrades_all_hosts_without_failing_a_client_request() throws Exception {
         askForNewerEngine();
         String leader = leader();
@@ -248,28 +271,7 @@ class WorkflowsTest {
         awaitAllNodesReady();
         lab.awaitReplicas("m1", "web", REPLICAS + "/" + REPLICAS);
         lab.awaitReplicas("m1", "everywhere", "5/5");
-    }
-
-    @Test
-    @Order(4)
-    void the_second_plan_is_empty_and_writes_nothing() throws Exception {
-        byte[] state = Files.readAllBytes(example.directory().resolve(".skep/state.json"));
-        List<String> versions = lab.objectVersions("m1");
-        long startSeconds = System.currentTimeMillis() / 1000;
-
-        Result plan = run("plan", "-detailed-exitcode");
-
-        assertThat(plan.exitCode()).as(plan.text()).isZero();
-        assertThat(plan.text()).contains("No changes");
-        assertThat(lab.objectVersions("m1")).isEqualTo(versions);
-        assertThat(Files.readAllBytes(example.directory().resolve(".skep/state.json")))
-                .isEqualTo(state);
-        long endSeconds = System.currentTimeMillis() / 1000;
-        for (String host : HOSTS) {
-            assertThat(lab.exec(host, "docker", "events", "--since", "" + startSeconds, "--until", "" + endSeconds))
-                    .as("events on %s while planning", host)
-                    .isEmpty();
-        }
+        assertPlanIsEmpty();
     }
 
     @Test
@@ -290,7 +292,8 @@ class WorkflowsTest {
 
         succeed("apply", "-auto-approve");
 
-        assertThat(lab.services("m1")).containsEntry("pinned", "1/1");
+        // A stopping task still counts as running for a while.
+        lab.awaitReplicas("m1", "pinned", "1/1");
         assertThat(lab.exec("m1", "docker", "node", "inspect", "m1", "--format", "{{.Spec.Labels.zone}}"))
                 .containsExactly("a");
         assertPlanIsEmpty();
@@ -307,7 +310,6 @@ class WorkflowsTest {
         Files.delete(example.directory().resolve("main.hcl"));
 
         succeed("apply", "scale.plan");
-        // A stopping task still counts as running for a while.
         lab.awaitReplicas("m1", "pinned", "2/2");
 
         Result staleApply = run("apply", "late.plan");
