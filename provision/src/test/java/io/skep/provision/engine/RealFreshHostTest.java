@@ -70,6 +70,7 @@ class RealFreshHostTest {
             rm -r /etc/apt/apt.conf.d/99mirror /var/cache/apt/archives
             mv /root/archives /var/cache/apt/archives
             rm /run/set-up
+            mkdir /run/cloud-init; touch /run/cloud-init/status.json
             cd /root && apt-get -q download iptables && dpkg --unpack iptables_*.deb
             setsid sh -c 'sleep 4; dpkg --configure iptables; touch /run/set-up' > /dev/null 2>&1 &
             """;

@@ -1,11 +1,18 @@
 package io.skep.provision.engine.installer;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
 
 /** Script fragments shared by the installers for all package managers. */
 public final class PackageScript {
+
+    /**
+     * Shell lines that wait up to 20 minutes for a cloud-init that is running or about to start, and then continue with
+     * a warning. They work on any host, under {@code set -e} and with any {@code IFS}.
+     */
+    public static final String AWAIT_CLOUD_INIT = Scripts.load(PackageScript.class, "cloud-init.sh");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(40);
 
@@ -33,7 +40,7 @@ public final class PackageScript {
 
     /** Returns script lines that wait for cloud-init to finish, or an empty string if the host has no cloud-init. */
     public static String waitForCloudInit(HostFacts facts) {
-        return facts.cloudInit() ? "echo 'waiting for cloud-init'\ncloud-init status --wait > /dev/null\n" : "";
+        return facts.cloudInit() ? AWAIT_CLOUD_INIT : "";
     }
 
     /**
