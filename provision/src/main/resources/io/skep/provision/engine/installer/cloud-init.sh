@@ -10,7 +10,8 @@ if command -v cloud-init > /dev/null && [ ! -e /run/cloud-init/result.json ] &&
         seconds=1200 status=0
         # Each stage rewrites the file. One that is stuck must not cost every later step the whole time again.
         [ -z "$(find -L /run/cloud-init/status.json -mmin +19 2> /dev/null)" ] || seconds=10
-        timeout "$seconds" cloud-init status --wait > /dev/null || status=$?
+        # When it is ended, it prints a stack trace.
+        timeout "$seconds" cloud-init status --wait > /dev/null 2>&1 || status=$?
         # 1 and 2 mean that it has finished, with errors or warnings.
         [ "$status" -le 2 ] ||
             echo "warning: cloud-init has not finished, so skep continues without it. On the host, run: cloud-init status --long"

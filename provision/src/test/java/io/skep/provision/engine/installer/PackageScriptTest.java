@@ -21,7 +21,7 @@ class PackageScriptTest {
         shell = new LocalShell(directory);
         shell.stub("cloud-init", "exit 0");
         shell.stub("systemctl", "exit 0");
-        shell.stub("timeout", "echo \"limit $1\" >&2; shift; \"$@\"");
+        shell.stub("timeout", "echo \"limit $1\" >&3; shift; \"$@\"");
     }
 
     @Test
@@ -53,7 +53,7 @@ class PackageScriptTest {
     }
 
     private String awaitAfter(String preparation) throws Exception {
-        Result result = shell.run("set -euf; IFS='\n'\n" + preparation + "\n"
+        Result result = shell.run("exec 3>&1; set -euf; IFS='\n'\n" + preparation + "\n"
                 + PackageScript.AWAIT_CLOUD_INIT.replace("/run/cloud-init/", ""));
         assertThat(result.exit()).as(result.output()).isZero();
         return result.output();
