@@ -30,6 +30,12 @@ final class RootShell {
             List.of("env", "LC_ALL=C", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "sh", "-c");
     private static final List<String> SUDO_WITHOUT_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-n", "--");
     private static final List<String> SUDO_WITH_PASSWORD = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
+    /**
+     * The file to which errors tell users to append. It is not {@code skep-USER}, which a {@code user} block overwrites
+     * or deletes.
+     */
+    private static final String ADVISED_SUDOERS = "/etc/sudoers.d/skep";
+
     private static final int SIGNAL_EXIT_BASE = 128;
     private static final int MAX_SIGNAL_EXIT = 192;
 
@@ -185,7 +191,7 @@ final class RootShell {
     private Optional<String> describeSudoError(int exitCode, String output) {
         String userOnHost = user + " on " + host;
         String sudoersHint =
-                "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
+                "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' >> " + ADVISED_SUDOERS;
         if (exitCode == 127
                 && output.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
             return Optional.of(userOnHost
@@ -193,7 +199,7 @@ final class RootShell {
         }
         if (output.contains("sudo: sorry, you must have a tty")) {
             return Optional.of(userOnHost + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user
-                    + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
+                    + " !requiretty' | sudo tee -a " + ADVISED_SUDOERS);
         }
         if (output.contains("is not in the sudoers file") || output.contains("may not run sudo")) {
             return Optional.of(
