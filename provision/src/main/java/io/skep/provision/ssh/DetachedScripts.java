@@ -29,6 +29,14 @@ record DetachedScripts(String id) {
     static final String SELECT_LOCAL_ENGINE =
             "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION; export DOCKER_HOST=unix:///var/run/docker.sock";
 
+    /**
+     * Sets the option that makes a unit refuse to be stopped. Without it, needrestart restarts the very unit in which apt
+     * has replaced a library. A shutdown and {@code systemctl kill} still end it. The systemd of Amazon Linux 2 lacks
+     * the option.
+     */
+    private static final String CHOOSE_PROTECTION = "case $(systemctl --version) in 'systemd 219'*) protection= ;;"
+            + " *) protection=--property=RefuseManualStop=yes ;; esac";
+
     private static final String BASE_DIRECTORY = "/var/lib/skep/steps";
     private static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,120}");
 
@@ -59,7 +67,8 @@ record DetachedScripts(String id) {
                 "  printf '%s\\n' " + Command.quote(runner()) + " > " + directory + "/run.$$",
                 "  mv " + directory + "/run.$$ " + directory + "/run",
                 "  if [ -d /run/systemd/system ]; then",
-                "    systemd-run --quiet --collect --unit=skep-" + id + " sh " + directory + "/run ||",
+                "    " + CHOOSE_PROTECTION,
+                "    systemd-run --quiet --collect --unit=skep-" + id + " $protection sh " + directory + "/run ||",
                 "      [ -L " + directory + "/begun ] || systemctl is-active --quiet skep-" + id,
                 "  else",
                 "    setsid sh " + directory + "/run < /dev/null > /dev/null 2>&1 &",

@@ -3,7 +3,7 @@
 #   read GROUP           prints what keeps the host from running timers, and each timer's status, name and digest
 #   set GROUP [NAME...]  schedules these timers, whose files are in place, and removes the others
 set -eu
-action=$1 group=$2 etc=/etc/skep/timers units=/etc/systemd/system
+action=$1 group=$2 etc=/etc/skep/timers units=/etc/systemd/system needrestart=/etc/needrestart
 shift 2
 if [ -d /run/systemd/system ]; then systemd=true; else systemd=false; fi
 
@@ -33,6 +33,25 @@ installed() {
         [ "$file_name" != "$file" ] || { file_name=${file#"$units/skep-"}; file_name=${file_name%.timer}; }
         [ ! -e "$file" ] || echo "$file_name"
     done | sort -u
+}
+
+# After an unattended upgrade, needrestart restarts the services that map a replaced library, which would end a run halfway. This lists
+# the timers of every group as exceptions. A host with apt gets the file in any case, because needrestart may be installed later.
+exempt_from_needrestart() {
+    conf=$needrestart/conf.d/skep-timers.conf
+    exceptions=$(for file in "$etc"/*; do
+        # shellcheck disable=SC2016
+        [ ! -e "$units/skep-${file##*/}.service" ] || printf 'push @{$nrconf{blacklist_rc}}, qr(^\\Q%s\\E$);\n' "skep-${file##*/}.service"
+    done)
+    if [ -n "$exceptions" ] && { [ -d "$needrestart" ] || command -v apt-get > /dev/null; }; then
+        mkdir -p "$needrestart/conf.d"
+        # Half a file would make needrestart fail.
+        printf '%s\n' '# Written by skep; changes made here are lost.' "$exceptions" > "$conf.new"
+        mv "$conf.new" "$conf"
+    elif [ -e "$conf" ]; then
+        rm "$conf"
+        rmdir --ignore-fail-on-non-empty "$needrestart/conf.d" "$needrestart"
+    fi
 }
 
 if [ "$action" = read ]; then
@@ -68,6 +87,7 @@ done
 for name; do mkdir -p "/var/lib/skep/timers/$name"; done
 if $systemd; then
     for name; do service "$name" > "$units/skep-$name.service"; timer "$name" > "$units/skep-$name.timer"; done
+    exempt_from_needrestart
     systemctl daemon-reload
     for name; do systemctl enable --quiet --now "skep-$name.timer"; done
 elif command -v crontab > /dev/null; then

@@ -10,14 +10,18 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.LocalShell;
 import io.skep.provision.ssh.DetachedRun.RecordingLineOutputStream;
 import io.skep.provision.ssh.auth.SafeAlgorithms;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptsTest {
@@ -51,6 +55,16 @@ class ScriptsTest {
         assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
                 .hasMessageContaining("guest on alpha may not become root");
         shell.checkStarted(new RemoteExec.RemoteExecResult(1, err, Optional.empty(), Optional.empty()));
+    }
+
+    @Test
+    void sudo_advice_appends_to_a_file_that_no_user_block_owns() {
+        RootShell shell = shell("ann.lee");
+
+        assertThatThrownBy(() -> shell.checkStarted(notStarted("sudo: sorry, you must have a tty to run sudo\n")))
+                .hasMessageEndingWith("echo 'Defaults:ann.lee !requiretty' | sudo tee -a /etc/sudoers.d/skep");
+        assertThatThrownBy(() -> shell.checkStarted(notStarted("ann.lee is not in the sudoers file.\n")))
+                .hasMessageEndingWith(" >> /etc/sudoers.d/skep");
     }
 
     private static RemoteExec.RemoteExecResult notStarted(String output) {
@@ -130,6 +144,20 @@ class ScriptsTest {
                 .contains("mv /var/lib/skep/steps/step-1/rc.new /var/lib/skep/steps/step-1/rc");
         assertThatThrownBy(() -> new DetachedScripts("../x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new DetachedScripts("a;b")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"systemd 255 (255.4-1ubuntu8), --property=RefuseManualStop=yes sh", "systemd 219, sh"})
+    void a_detached_command_refuses_restarts_where_systemd_allows_that(
+            String version, String arguments, @TempDir Path directory) throws Exception {
+        LocalShell shell = new LocalShell(directory);
+        shell.stub("systemctl", "echo '" + version + "'");
+        shell.stub("systemd-run", "echo \"$*\"");
+        String script = new DetachedScripts("step-1").start(Command.mutating("true"));
+
+        assertThat(shell.run(script.replace("/var/lib/skep/", "").replace("/run/systemd/system", ".")))
+                .isEqualTo(new LocalShell.Result(
+                        0, "--quiet --collect --unit=skep-step-1 " + arguments + " steps/step-1/run\n"));
     }
 
     @Test
