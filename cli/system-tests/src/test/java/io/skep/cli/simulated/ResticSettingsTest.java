@@ -65,6 +65,8 @@ class ResticSettingsTest extends FleetFixture {
                 "8 Conflicting settings",
                 "restic \"r\" {\n archive { file = \"restic.bz2\" }\n}",
                 "1 archive.sha256 is required",
+                "restic \"r\" {\n archive { file = \"restic.bz2\"  sha256 = \"...\" }\n}",
+                "1 archive.sha256 is not a SHA-256 checksum",
                 block("r", "", "1").replace("url =", "file = \"restic.bz2\"  url ="),
                 "1 exactly one of file",
                 block("r", "", "1").replaceAll("url = \\S+", "file = \"restic.bz2\""),

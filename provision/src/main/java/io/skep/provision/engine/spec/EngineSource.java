@@ -70,8 +70,8 @@ public enum EngineSource {
                 .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
                         + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
         if (!block.sha256().matches("[0-9A-Fa-f]{64}")) {
-            problems.add(name
-                    + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
+            problems.add(name + ".sha256 " + (block.sha256().isEmpty() ? "is required" : "is not a SHA-256 checksum")
+                    + ". Set it to the 64 hexadecimal digits that sha256sum prints for the file");
         }
         return problems;
     }
