@@ -6,6 +6,8 @@
 # This uses the Engine API, because Docker's CLI cannot name a version. Nor does it print a spec as it is: it adds defaults, and drops
 # the fields of a newer engine.
 patience=30
+# Only a run on demand reports the job's fate in its exit code. A timer's would leave a failed unit behind.
+if [ "${1:-}" = now ]; then no_success=1; else no_success=0; fi
 constraints='/Spec/TaskTemplate/Placement/Constraints/*'
 
 # Sets $body. The FIFO never ends, because the engine cancels a request whose sender has closed its side.
@@ -18,7 +20,7 @@ api() { # METHOD PATH [JSON]
     body=$(printf '%s\n' "$answer" | tail -n 1)
     case $answer in
         HTTP/1.?' 200'*) ;;
-        HTTP/1.?' 404'*) echo "the swarm has no service $job"; exit 0 ;;
+        HTTP/1.?' 404'*) echo "the swarm has no service $job"; exit $no_success ;;
         *) case $body in '' | *'out of sequence'*) ;; *) echo "$body" >&2 ;; esac; return 1 ;;
     esac
 }
@@ -85,9 +87,17 @@ verdict() {
         }'
 }
 
+# Exits by the recorded result, which another manager may have been the first to write.
+end_run() {
+    result=$(label "$RESULT")
+    [ -n "$reported" ] || [ $no_success = 0 ] || echo "$job: ${result#* }"
+    case $result in "$started failed"*) exit $no_success ;; *) exit 0 ;; esac
+}
+
 start_run() {
-    [ "$started" -lt "$time" ] && [ "$replicas" -gt 0 ] || exit 0
-    [ "$(date +%s)" -lt "$deadline" ] || { echo 'skipped, because it is too late to start'; exit 0; }
+    [ "$replicas" -gt 0 ] || exit 0
+    [ "$started" -lt "$time" ] || end_run
+    [ "$(date +%s)" -lt "$deadline" ] || { echo 'skipped, because it is too late to start'; exit $no_success; }
     result=$(verdict) || return 1
     [ "$result" != busy ] || return 0
     update "$STARTED" "$time" "$replicas" "$IDLE" "$RUNNING" || return 1
@@ -108,14 +118,14 @@ watch_run() {
     [ -n "$total" ] || docker service logs --tail 100 "$id" || :
     update "$RESULT" "$started $result" 0 "$RUNNING" "$IDLE" || return 1
     echo "$job: $result"
-    pause=0
+    pause=0 reported=true
 }
 
 # Takes one step, and exits when there is no further one.
 step() {
     api GET "/services/$job" && service=$(parse) || return 1
     if [ "$(label "$SCHEDULE") $(label "$TIME_ZONE")" != "$schedule" ]; then
-        echo "$job does not have the schedule $schedule"; exit 0
+        echo "$job does not have the schedule $schedule"; exit $no_success
     fi
     id=$(value /ID) version=$(value /Version/Index) iteration=$(value /JobStatus/JobIteration/Index)
     total=$(value /Spec/Mode/ReplicatedJob/TotalCompletions) retries=$(value /Spec/TaskTemplate/RestartPolicy/MaxAttempts)
@@ -123,7 +133,7 @@ step() {
     if [ "$total" = 0 ] || value "$constraints" | grep -qxF "$IDLE"; then start_run; else watch_run; fi
 }
 
-pause=1 errors=0 doubted=
+pause=1 errors=0 doubted='' reported=
 while :; do
     if step; then errors=0; else errors=$((errors + 1)); fi
     [ $errors -lt 25 ] || { echo "gave up on $job" >&2; exit 1; }

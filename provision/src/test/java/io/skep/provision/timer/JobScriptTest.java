@@ -35,6 +35,8 @@ class JobScriptTest {
     @TempDir
     private Path directory;
 
+    private String arguments = "";
+
     @Test
     void starts_the_job_once_its_earlier_tasks_have_stopped_and_records_the_result() throws Exception {
         write("spec", spec(0, "", 0));
@@ -71,6 +73,30 @@ class JobScriptTest {
         write("spec", spec(600, "", 1));
 
         assertThat(updates(task(2, "lost", "running"))).containsExactly(spec(600, "600 failed its node went down", 0));
+    }
+
+    @Test
+    void a_run_on_demand_exits_with_its_result() throws Exception {
+        arguments = "now";
+        write("spec", spec(0, "", 0));
+        assertThat(run("", task(2, "up", "complete")).exit()).isZero();
+
+        write("spec", spec(0, "", 0));
+        LocalShell.Result failed = run("", task(2, "up", "failed"));
+        assertThat(failed.exit()).isOne();
+        assertThat(failed.output()).containsOnlyOnce("report: failed no file");
+    }
+
+    @Test
+    void a_run_on_demand_reports_the_failure_that_another_manager_recorded() throws Exception {
+        arguments = "now";
+        write("spec", spec(600, "", 1));
+        write("rival", spec(600, "600 failed it was stopped", 0));
+
+        LocalShell.Result result = run(task(2, "up", "failed"));
+
+        assertThat(result.exit()).isOne();
+        assertThat(result.output()).contains("report: failed it was stopped");
     }
 
     @Test
@@ -139,7 +165,7 @@ class JobScriptTest {
                         .collect(Collectors.joining()));
         write("updates", "");
         TimerScript script = JobTimersType.script("report", Cron.parse("@daily", "UTC"));
-        return shell.run("set -euf; run=. time=600 deadline=900\n" + script.always() + script.code());
+        return shell.run("set -euf -- " + arguments + "; run=. time=600 deadline=900\n" + script.always() + script.code());
     }
 
     private void write(String file, String text) throws IOException {

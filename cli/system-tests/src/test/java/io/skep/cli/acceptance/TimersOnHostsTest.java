@@ -83,8 +83,8 @@ class TimersOnHostsTest {
 
     private static void globalJobFailsAndRecovers(Skep skep, Lab lab) throws InterruptedException {
         assertThat(shell(lab, "a", "docker service ps -q check")).isEmpty();
-        assertThat(shell(lab, "c", "sh /etc/skep/timers/job-check now"))
-                .contains("check: failed task: non-zero exit (1)");
+        assertThat(shell(lab, "c", "sh /etc/skep/timers/job-check now || echo \"exit code $?\""))
+                .contains("check: failed task: non-zero exit (1)", "exit code 1");
         assertThat(skep.run("status").text()).contains("Service check failed its last scheduled run");
         skep.succeed("plan", "-detailed-exitcode");
 
