@@ -1,5 +1,7 @@
 package io.skep.provision.archive;
 
+import java.util.stream.Collectors;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.image.ImageContent;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -58,6 +60,16 @@ public record ImageArchive(List<Image> images) {
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns a shell-safe ID for the archive's contents. The same images with the same tags have the same ID. */
+    public String contentId() {
+        // Do not change the hashed text. A later skep release needs the same ID to find the uploaded file and the
+        // detached command of an interrupted run.
+        String text = images.stream()
+                .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
+                .collect(Collectors.joining(", ", "[", "]"));
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
     /** Reads the content of each image in an archive, by the image's ID. */

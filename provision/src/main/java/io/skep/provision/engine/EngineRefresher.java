@@ -119,7 +119,7 @@ record EngineRefresher(
                 .with(EngineSource.SCRIPT.keyword(), requestedValue(EngineSource.SCRIPT.keyword()))
                 .with(EngineSource.ARCHIVE.keyword(), observedSourceBlock(EngineSource.ARCHIVE, host))
                 .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
-                .with(EngineSpec.PRELOAD, loadedArchives(host, status))
+                .overlaidWith(new LoadedArchives(context.directory(), requested.preload(), stored.preload(), EngineOutputs.of(target.outputs()).loadedArchives()).observe(host, status))
                 .with(
                         EngineSpec.ROOTLESS,
                         Rootless.readUser(host).<Value>map(Values::text).orElse(Value.NOTHING))
@@ -202,31 +202,6 @@ record EngineRefresher(
     }
 
     /**
-     * Returns the archives whose images are all present. An archive whose file no longer exists counts as loaded if the
-     * state lists it.
-     */
-    private Value loadedArchives(ReadOnlyConnection host, EngineStatus status)
-            throws RemoteException, InterruptedException {
-
-        if (requested.preload().isEmpty()) {
-            return Value.NOTHING;
-        }
-        if (status.daemon().isEmpty()) {
-            return Values.texts(stored.preload());
-        }
-        PresentImages images = PresentImages.read(host, status);
-        List<String> present = new ArrayList<>();
-        for (String archive : requested.preload()) {
-            if (LocalFile.exists(context.directory(), archive)
-                    ? isLoaded(host, images, archive)
-                    : stored.preload().contains(archive)) {
-                present.add(archive);
-            }
-        }
-        return Values.texts(present);
-    }
-
-    /**
      * Returns the source that the engine was installed from. The host is queried only if the spec sets a source other
      * than {@code none}. Otherwise an engine from any source is accepted.
      */
@@ -265,19 +240,6 @@ record EngineRefresher(
 
     private Value requestedValue(String name) {
         return target.desired().or(target::stored).map(spec -> spec.get(name)).orElse(Value.NOTHING);
-    }
-
-    /**
-     * Returns whether all images of the archive are present. An invalid archive counts as not loaded, so that the step
-     * that loads it reports the error.
-     */
-    private boolean isLoaded(ReadOnlyConnection host, PresentImages images, String archive)
-            throws RemoteException, InterruptedException {
-        try (LocalFile file = LocalFile.open(context.directory(), archive)) {
-            return images.containsAll(host, file);
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static String failureMessage(String name, Exception failure) {

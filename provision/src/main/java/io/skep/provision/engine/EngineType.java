@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import java.util.ArrayList;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
@@ -302,10 +303,12 @@ public final class EngineType
 
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
-        return observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)
-                ? Stream.concat(differences.stream(), Stream.of(EngineSteps.INTERRUPTED))
-                        .toList()
-                : differences;
+        List<Difference> revised = new ArrayList<>(differences);
+        revised.addAll(LoadedArchives.differences(observed));
+        if (observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)) {
+            revised.add(EngineSteps.INTERRUPTED);
+        }
+        return revised;
     }
 
     /**

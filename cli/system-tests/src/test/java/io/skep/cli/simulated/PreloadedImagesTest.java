@@ -2,6 +2,8 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ class PreloadedImagesTest {
     private static final String ENGINE = "engine { version = \"27.5\" }";
     private static final String WORKER = "\n  swarm { role = \"worker\" }";
     private static final String PRELOADING = "engine { version = \"27.5\"  preload = [archive.web.file] }";
+    private static final String PRELOADING_FIRST = PRELOADING.replace("archive.web.file", "\"first.tar\"");
     private static final String ARCHIVE = """
             archive "web" {
               file  = "web.tar"
@@ -154,6 +157,20 @@ class PreloadedImagesTest {
     }
 
     @Test
+    void a_replaced_archive_is_a_change_and_only_a_replaced_image_is_drift() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        apply(fleet);
+
+        writeArchive("first.tar", "web:1", "b2");
+        assertThat(plan(fleet)).contains("first.tar (changed)").doesNotContain("outside of skep", "Warning");
+        assertThat(apply(fleet)).contains("Load image archives on m");
+
+        nameImage(fleet, "c3", "web:1");
+        assertThat(plan(fleet)).contains("outside of skep").doesNotContain("(changed)", "Warning");
+    }
+
+    @Test
     void resolve_image_always_prefers_the_registry() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB.replace(" }", "  resolve_image = \"always\" }"), "web:1");
         fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
@@ -218,9 +235,13 @@ class PreloadedImagesTest {
     }
 
     private void writeArchive(String file, String tag) throws IOException, InterruptedException {
+        writeArchive(file, tag, "%x".formatted(tag.hashCode()));
+    }
+
+    private void writeArchive(String file, String tag, String id) throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("manifest.json"),
-                "[{\"Config\":\"%x.json\",\"RepoTags\":[\"%s\"]}]".formatted(tag.hashCode(), tag));
+                "[{\"Config\":\"%s.json\",\"RepoTags\":[\"%s\"]}]".formatted(id, tag));
         Process tar = new ProcessBuilder("tar", "-cf", file, "manifest.json")
                 .directory(directory.toFile())
                 .start();
@@ -232,6 +253,20 @@ class PreloadedImagesTest {
         String output = fleet.runSuccessfully("apply", "-auto-approve");
         fleet.runSuccessfully("plan", "-detailed-exitcode");
         return output;
+    }
+
+    /** Returns the plan's text, without its line breaks. */
+    private static String plan(Fleet fleet) {
+        return fleet.runSuccessfully("plan").replaceAll("\\s+", " ");
+    }
+
+    /** Gives an image further names on the manager, as a pull or a load by hand does. */
+    private static void nameImage(Fleet fleet, String id, String... names) {
+        fleet.world.write(
+                "m",
+                "/names",
+                Stream.of(names).map(name -> "sha256:" + id + " " + name).collect(Collectors.joining("\n")));
+        fleet.runSuccessfully("exec", "-host=m", "--", "sh", "-c", "docker load -q -i /names;");
     }
 
     private static String doctor(Fleet fleet) {

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 public record EngineOutputs(
         Optional<String> version,
         @Named(EngineOutputs.ROLLBACK_REASON) Optional<String> rollbackReason,
-        @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion) {
+        @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion,
+        List<String> loadedArchives) {
 
     public static final List<String> NAMES =
             List.of("version", "api_version", "architecture", "os", "kernel", "ip_vs", "docker_socket");
@@ -30,6 +31,12 @@ public record EngineOutputs(
      * upgrade is resumed and fails, skep rolls back to this version.
      */
     public static final String PREVIOUS_VERSION = "former_version";
+
+    /**
+     * The internal output that holds the content ID of each archive as it was last loaded. It tells a change of the file from
+     * a change on the host. Releases up to 0.3.0 did not write it.
+     */
+    public static final String LOADED_ARCHIVES = "loaded_archives";
 
     /** The output that holds the expiry of the engine's certificate, if it has one. {@code skep status} reads it. */
     static final String CERTIFICATE_EXPIRES = "certificate_expires";

@@ -1,5 +1,8 @@
 package io.skep.provision.engine.step;
 
+import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
@@ -43,9 +46,11 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
+        List<String> loaded = new ArrayList<>();
         for (String archive : EngineSpec.of(context.resolve(spec)).preload()) {
             try (LocalFile file = LocalFile.open(context.directory(), archive)) {
                 load(host, file);
+                loaded.add(file.images().contentId());
             } catch (IOException e) {
                 throw new UserError(
                         host.name() + ": cannot preload " + context.directory().resolve(archive) + ": "
@@ -53,7 +58,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                         e);
             }
         }
-        return Entries.NONE;
+        return Entries.NONE.with(EngineOutputs.LOADED_ARCHIVES, Values.texts(loaded));
     }
 
     private static void load(EngineHost host, LocalFile file)
@@ -67,7 +72,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
             return;
         }
         file.verify();
-        String remotePath = REMOTE_DIRECTORY + "/" + contentId(archive) + ".tar";
+        String remotePath = REMOTE_DIRECTORY + "/" + archive.contentId() + ".tar";
         Optional<String> checksum = file.bundleEntry().map(entry -> entry.part().sha256());
         if (checksum.isEmpty() || !UploadedFile.isUploaded(host, remotePath, checksum.get())) {
             host.context()
@@ -81,7 +86,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 ? loadAndUnpackCommand(remotePath, archive, before)
                 : loadCommand(remotePath);
         CommandResult result =
-                host.connection().runDetached(host.context().stepId() + "-" + contentId(archive), command, _ -> {});
+                host.connection().runDetached(host.context().stepId() + "-" + archive.contentId(), command, _ -> {});
         if (!result.isSuccess()) {
             throw new RemoteException(
                     host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
@@ -122,16 +127,6 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 printf '%%s\\n' "$said"
                 exit $status
                 """.formatted(path, undo)).withTimeout(LOAD_TIMEOUT);
-    }
-
-    /** Returns a shell-safe ID for an archive's contents. The same images with the same tags have the same ID. */
-    private static String contentId(ImageArchive archive) {
-        // Do not change the hashed text. A later skep release needs the same ID to find the uploaded file and the
-        // detached command of an interrupted run.
-        String images = archive.images().stream()
-                .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
-                .collect(Collectors.joining(", ", "[", "]"));
-        return Sha256.hex(images.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
     private static String lastLine(String output) {
