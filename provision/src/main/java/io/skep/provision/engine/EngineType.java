@@ -350,7 +350,7 @@ public final class EngineType
         return SettingKind.of(dependencyChange.address()).isEmpty();
     }
 
-    private static Optional<Entries> plannedSpec(Change archive) {
+    static Optional<Entries> plannedSpec(Change archive) {
         return switch (archive) {
             case Change.Create create -> Optional.of(create.after());
             case Change.Update update -> Optional.of(update.after());

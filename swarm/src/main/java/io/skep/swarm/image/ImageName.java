@@ -35,6 +35,11 @@ public record ImageName(String text) {
         return text.contains("@");
     }
 
+    /** Returns the digest, or an empty string if the reference has none. */
+    public String digest() {
+        return hasDigest() ? text.substring(text.indexOf('@') + 1) : "";
+    }
+
     /** Returns the reference without its digest. */
     public ImageName withoutDigest() {
         int at = text.indexOf('@');

@@ -122,6 +122,7 @@ public record Components(
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
+        rules.add(new BypassedArchives());
         rules.add(new HooksBeforeUse());
         rules.add(new FirewallsAroundMembership());
         rules.add(new SettingsOrder());

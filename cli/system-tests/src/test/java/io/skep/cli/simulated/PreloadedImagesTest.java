@@ -170,6 +170,59 @@ class PreloadedImagesTest {
         assertThat(plan(fleet)).contains("outside of skep").doesNotContain("(changed)", "Warning");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a new tag", "always"})
+    void a_plan_says_that_a_pull_replaced_the_archives_image_and_its_advice_converges(String advice) throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        apply(fleet);
+        nameImage(fleet, "c3", "web:1", "web@" + DIGEST);
+
+        assertThat(plan(fleet))
+                .contains("m pulled web:1 from a registry", "the tasks of service.web run the registry's image");
+        assertThat(lookups(fleet)).isEmpty();
+
+        if (advice.equals("always")) {
+            fleet.edit("\"web:1\" }", "\"web:1\"  resolve_image = \"always\" }");
+        } else {
+            writeArchive("first.tar", "web:own");
+            fleet.edit("web:1", "web:own");
+        }
+        assertThat(apply(fleet)).doesNotContain("Warning");
+        assertThat(deployed(fleet)).containsExactly(advice.equals("always") ? "web:1@" + DIGEST : "web:own");
+    }
+
+    @Test
+    void a_plan_that_loads_a_tag_names_the_services_that_stay_on_another_digest() throws Exception {
+        Fleet fleet = fleet(WEB + """
+                network "front" {}
+                service "late" { image = network.front.network_id == "" ? "other:1" : "web:1" }
+                """, "web:1");
+        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+        apply(fleet);
+        writeArchive("first.tar", "web:1", "a1");
+        nameImage(fleet, "a1", "web@" + DIGEST);
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        assertThat(apply(fleet)).as("the archive has the pinned image").doesNotContain("Warning");
+
+        writeArchive("first.tar", "web:1", "b2");
+        assertThat(plan(fleet))
+                .contains(
+                        "loads a new image as web:1",
+                        "service.late stays on " + DIGEST,
+                        "service.web stays on " + DIGEST);
+
+        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
+        fleet.edit(PRELOADING_FIRST, PRELOADING);
+        assertThat(plan(fleet)).contains("may load a new image as web:1", "service.web stays on");
+
+        writeArchive("first.tar", "web:2");
+        fleet.edit("web:1", "web:2");
+        assertThat(apply(fleet)).doesNotContain("Warning");
+        assertThat(deployed(fleet)).containsExactly("web:2", "web:2");
+    }
+
     @Test
     void resolve_image_always_prefers_the_registry() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB.replace(" }", "  resolve_image = \"always\" }"), "web:1");

@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import java.util.ArrayList;
 import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -33,6 +34,10 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     public static final Command COMMAND =
             Command.readOnly("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
+    /** Lists each image's ID with the {@code repository@digest} under which a registry has it, if any. */
+    public static final Command DIGESTS = Command.readOnly(
+            "docker", "image", "ls", "--digests", "--no-trunc", "--format", "{{.ID}} {{.Repository}}@{{.Digest}}");
+
     /** What the IDs in archives stand for. An ID is a digest, so a large archive is read once for all hosts. */
     private static final Map<String, Map<String, ImageContent>> ARCHIVE_CONTENTS = new ConcurrentHashMap<>();
 
@@ -65,18 +70,28 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Returns whether every image of the archive is present under all of its tags. */
     public boolean containsAll(ReadOnlyConnection host, LocalFile file)
             throws IOException, RemoteException, InterruptedException {
+        // An absent tag decides without reading the archive's contents.
+        return file.images().images().stream().allMatch(this::hasNamesOf)
+                && missingImages(host, file).isEmpty();
+    }
+
+    /** Returns the images of the archive that are not present under all of their tags. */
+    public List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file)
+            throws IOException, RemoteException, InterruptedException {
         List<ImageArchive.Image> images = file.images().images();
-        if (!usesContainerdStore || images.isEmpty()) {
-            return images.stream().allMatch(this::hasIdOf);
+        if (!usesContainerdStore) {
+            return images.stream().filter(image -> !hasIdOf(image)).toList();
         }
         List<String> names = images.stream()
+                .filter(this::hasNamesOf)
                 .flatMap(image -> namesOf(image).stream())
                 .distinct()
                 .toList();
-        if (ids.isEmpty() || !names.stream().allMatch(name -> tags.containsKey(name) || ids.contains(name))) {
-            return false;
+        if (names.isEmpty()) {
+            return images;
         }
         Map<String, ImageContent> present = inspect(host, names);
+        List<ImageArchive.Image> missing = new ArrayList<>();
         for (ImageArchive.Image image : images) {
             Map<String, ImageContent> contents = contentsOf(file, image);
             long matches = namesOf(image).stream()
@@ -84,10 +99,14 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
                     .filter(content -> content.isImageOf(contents, image.id()))
                     .count();
             if (matches < Math.max(1, image.tags().size())) {
-                return false;
+                missing.add(image);
             }
         }
-        return true;
+        return missing;
+    }
+
+    private boolean hasNamesOf(ImageArchive.Image image) {
+        return image.tags().stream().map(ImageTag::normalize).allMatch(tags::containsKey);
     }
 
     /** Returns the names under which the containerd store may have the image: its tags, or any ID if it has none. */

@@ -249,8 +249,10 @@ public final class SimulatedEngine {
     }
 
     private Optional<CommandResult> handleImageCommand(Command command) {
-        if (command.line().equals(PresentImages.COMMAND.line())) {
+        boolean listsDigests = command.line().equals(PresentImages.DIGESTS.line());
+        if (listsDigests || command.line().equals(PresentImages.COMMAND.line())) {
             String output = images.entrySet().stream()
+                    .filter(image -> image.getKey().contains("@") == listsDigests)
                     .map(image -> image.getValue() + " " + image.getKey() + "\n")
                     .collect(Collectors.joining());
             return Optional.of(isRunning() ? new CommandResult(0, output, "") : FAILURE);

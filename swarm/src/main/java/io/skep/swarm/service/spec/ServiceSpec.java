@@ -54,6 +54,7 @@ public record ServiceSpec(
         Optional<Log> log,
         @Named("wait") Duration progressTimeout,
         Duration stopGracePeriod,
+        Map<String, String> labels,
         @Named("image") Value rawImage,
         @Named("replicas") Value rawReplicas,
         @Named("mount") Value rawMounts,
@@ -165,6 +166,11 @@ public record ServiceSpec(
                 .map(Port::of)
                 .sorted(Port.ORDER)
                 .toList();
+    }
+
+    /** Returns whether the service comes from a Compose file, which cannot set skep's own fields. */
+    public boolean isInStack() {
+        return labels.containsKey("com.docker.stack.namespace");
     }
 
     /** Returns the image, unless it is sensitive or unknown until apply. */
