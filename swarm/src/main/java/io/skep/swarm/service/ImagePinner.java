@@ -1,5 +1,6 @@
 package io.skep.swarm.service;
 
+import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
@@ -78,7 +79,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
-                checkPlatforms(manager, resolved.platforms(), image).ifPresent(diagnostics::add);
+                new PlatformCheck(describeResource(), image, resolved.platforms()).check(manager, Placement.of(desired.spec())::isEligible).ifPresent(diagnostics::add);
                 ImageName pinnedImage =
                         image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
                 yield new PinnedSpec(
@@ -121,45 +122,14 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         return Values.text(pinnedImage.text());
     }
 
-    /** Returns an error if no eligible node can run the image, and a warning if only some can. */
-    private Optional<Diagnostic> checkPlatforms(EngineReader manager, List<Platform> supported, ImageName image)
-            throws InterruptedException {
-        List<NodeView> eligible;
-        try {
-            eligible = manager.nodes().stream()
-                    .filter(Placement.of(desired.spec())::isEligible)
-                    .filter(node -> Platform.of(node.platform()).isKnown())
-                    .toList();
-        } catch (RemoteException e) {
-            return Optional.empty();
-        }
-        List<String> incompatible = eligible.stream()
-                .filter(node -> !supported.contains(Platform.of(node.platform())))
-                .map(node -> node.displayName() + " is " + Platform.of(node.platform()))
-                .sorted()
-                .toList();
-        if (supported.isEmpty() || incompatible.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> names = supported.stream().map(Platform::toString).toList();
-        String detail = describeResource() + ": image " + image.text() + " supports only " + String.join(", ", names)
-                + ", but " + String.join(", ", incompatible) + ".";
-        return Optional.of(
-                incompatible.size() == eligible.size()
-                        ? Diagnostic.error("No node can run the image", detail)
-                                .withHint(
-                                        "Use an image built for these nodes, or set constraints that select other nodes.")
-                        : Diagnostic.warning("Some nodes cannot run the image", detail)
-                                .withHint("Set platforms = [\"" + String.join("\", \"", names)
-                                        + "\"] so that the swarm skips these nodes."));
-    }
-
     private Diagnostic unresolvedWarning(ImageName image, String reason) {
         return Diagnostic.error(
                         "Cannot resolve image",
                         describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
                                 + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
-                .withHint("If the nodes already have the image, set resolve_image = \"never\".")
+                .withHint(ServiceSpec.of(desired.spec()).isInStack()
+ ? "Correct the image's name, or add an archive that has the image to the engines' preload."
+ : "If the nodes already have the image, set resolve_image = \"never\".")
                 .asWarning();
     }
 

@@ -55,7 +55,7 @@ public record UpdateService(
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         String id = service.id();
-        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, desired, service.image());
+        ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, service.image());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, service);
         boolean failedJob = JobRun.isFailedJob(manager, service);
         boolean blocked = service.hasUnfinishedUpdate()

@@ -224,6 +224,33 @@ class PreloadedImagesTest {
     }
 
     @Test
+    void apply_checks_the_platforms_of_an_image_that_an_unbuilt_archive_kept_from_the_plan() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + "service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        fleet.world.engine("m").registry().stubImage("redis:7", DIGEST, "linux/s390x");
+        fleet.edit(ENGINE, PRELOADING);
+
+        RunResult result = fleet.run("apply", "-auto-approve");
+
+        assertThat(result.exit()).isNotZero();
+        assertThat((result.out() + result.err()).replaceAll("\\s+", " "))
+                .contains("No node can run the image", "supports only linux/s390x", "Use an image built for");
+        assertThat(deployed(fleet)).isEmpty();
+    }
+
+    @Test
+    void a_stack_is_not_advised_to_set_resolve_image() throws Exception {
+        Fleet fleet = fleet("stack \"shop\" { compose = \"compose.yaml\" }\n", "web:1");
+        Files.writeString(directory.resolve("compose.yaml"), "services: {app: {image: 'web:1'}}\n");
+        fleet.world.engine("m").registry().denyImage("web:1", "no such host");
+        assertThat(plan(fleet)).contains("Cannot resolve image", "engines' preload").doesNotContain("set resolve_image");
+
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        assertThat(apply(fleet)).doesNotContain("Warning");
+        nameImage(fleet, "c3", "web:1", "web@" + DIGEST);
+        assertThat(plan(fleet)).contains("A registry overrides", "write its digest").doesNotContain("resolve_image");
+    }
+
+    @Test
     void resolve_image_always_prefers_the_registry() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB.replace(" }", "  resolve_image = \"always\" }"), "web:1");
         fleet.world.engine("m").registry().stubImage("web:1", DIGEST);

@@ -1,5 +1,13 @@
 package io.skep.swarm.service.rollout;
 
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.service.placement.PlatformCheck;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.image.Platform;
+import java.util.Optional;
+import java.util.List;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.remote.RemoteException;
@@ -27,7 +35,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
      * @param currentImage the service's current image, or an empty string for a new service
      */
     public static ServiceRequestOptions of(
-            EngineReader manager, ApplyContext context, Entries spec, String currentImage) throws InterruptedException {
+            EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage) throws RemoteException, InterruptedException {
         ServiceSpec service = ServiceSpec.of(spec);
         ImageName image = new ImageName(service.image().isEmpty() ? currentImage : service.image());
         if (image.isBuilt()) {
@@ -39,20 +47,40 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
             return new ServiceRequestOptions(spec, auth);
         }
         return switch (Registry.lookUp(manager, image, auth)) {
-            case Registry.LookupResult.Resolved(String digest, var _) ->
-                new ServiceRequestOptions(
+            case Registry.LookupResult.Resolved(String digest, List<Platform> platforms) -> {
+                checkPlatforms(manager, context, service, new PlatformCheck(address.toString(), image, platforms));
+                yield new ServiceRequestOptions(
                         digest.isEmpty()
                                 ? spec
                                 : spec.with(
                                         "image",
                                         Values.text(image.withDigest(digest).text())),
                         auth);
+            }
             case Registry.LookupResult.Unresolved(String reason) -> {
                 context.progress("warning: image " + image.text()
                         + " could not be resolved to a digest, so the nodes must already have it (" + reason + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
         };
+    }
+
+    /** Counts the nodes that are unavailable too, because this apply may have drained them for a while. */
+    private static void checkPlatforms(
+            EngineReader manager, ApplyContext context, ServiceSpec service, PlatformCheck check)
+            throws RemoteException, InterruptedException {
+        Placement placement = Placement.of(service);
+        Optional<Diagnostic> found = check.check(manager, node -> placement.capacityOf(node) > 0);
+        if (found.isEmpty()) {
+            return;
+        }
+        Diagnostic problem = found.get();
+        String text = problem.summary() + ": " + problem.detail();
+        String hint = problem.hint().orElseThrow();
+        if (problem.isError()) {
+            throw new RemoteException(text, false).advising(NextStep.manual(hint));
+        }
+        context.progress("warning: " + text + " " + hint);
     }
 
     private static boolean usesPreloaded(ApplyContext context, ServiceSpec service, ImageName image) {
