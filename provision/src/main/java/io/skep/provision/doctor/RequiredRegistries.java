@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import java.util.function.BiPredicate;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
@@ -37,9 +38,18 @@ public final class RequiredRegistries {
     private final SortedMap<Address, Resource> resources;
     private final PreloadedImages preloaded;
     private final List<Entries> services;
+    private final BiPredicate<Entries, Address> mayRunOn;
     private final Map<String, PreloadStatus> statusOnNodes = new HashMap<>();
 
+    /** Takes every service to run on every node. */
     public RequiredRegistries(ReadContext context, SortedMap<Address, Resource> resources) {
+        this(context, resources, (_, _) -> true);
+    }
+
+    /** @param mayRunOn tells whether the service with a spec may run on a host */
+    public RequiredRegistries(
+            ReadContext context, SortedMap<Address, Resource> resources, BiPredicate<Entries, Address> mayRunOn) {
+        this.mayRunOn = mayRunOn;
         this.resources = resources;
         this.preloaded = new PreloadedImages(context, resources, UnaryOperator.identity());
         this.services = resources.values().stream()
@@ -50,30 +60,41 @@ public final class RequiredRegistries {
 
     /** Returns the names that a host must resolve. An engine behind a proxy leaves that to the proxy. */
     public SortedSet<String> of(Address host) {
+        return names(host, PreloadStatus.NOT_PRELOADED);
+    }
+
+    /** Returns the further names that a host needs unless an archive that has yet to be built has their images. */
+    public SortedSet<String> undecided(Address host) {
+        SortedSet<String> names = names(host, PreloadStatus.UNKNOWN);
+        names.removeAll(of(host));
+        return names;
+    }
+
+    private SortedSet<String> names(Address host, PreloadStatus status) {
         Entries engine = spec(host.engine());
         TreeSet<String> names = new TreeSet<>();
         if (!usesProxy(EngineSpec.of(engine))) {
-            pulledImages(host).forEach(image -> serversOf(image, engine).forEach(names::add));
+            images(host).stream().filter(image -> preloaded.onHost(host, image) == status).forEach(image -> serversOf(image, engine).forEach(names::add));
             names.removeIf(NOT_A_NAME.asMatchPredicate());
         }
         return names;
     }
 
-    private List<String> pulledImages(Address host) {
+    private List<String> images(Address host) {
         List<String> images = new ArrayList<>();
         imageOf(spec(host.as(Kinds.LEGACY_SWARM))).ifPresent(images::add);
         if (resources.containsKey(host.node())) {
             for (Entries service : services) {
                 imageOf(service)
+                        .filter(_ -> mayRunOn.test(service, host))
                         .filter(image -> !staysOnPreloadingNodes(service, image))
                         .ifPresent(images::add);
             }
         }
-        images.removeIf(image -> preloaded.onHost(host, image) != PreloadStatus.NOT_PRELOADED);
         return images;
     }
 
-    /** Only the swarm evaluates constraints, so they are trusted to select the nodes that preload the image. */
+    /** Constraints may depend on what only the swarm knows, so they are trusted to select the nodes that preload the image. */
     private boolean staysOnPreloadingNodes(Entries service, String image) {
         return !Values.itemsOf(service, "constraints").isEmpty()
                 && statusOnNodes.computeIfAbsent(image, preloaded::onAnyNode) != PreloadStatus.NOT_PRELOADED;

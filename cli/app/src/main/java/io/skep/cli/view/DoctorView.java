@@ -1,5 +1,7 @@
 package io.skep.cli.view;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.provision.doctor.HostInspection;
@@ -21,6 +23,7 @@ import java.util.function.UnaryOperator;
  *
  * @param hosts the hosts that responded, by name
  * @param legacyContainers the legacy swarm containers on those hosts
+ * @param partlyResolved the hosts that may need a registry whose name was not resolved
  */
 public record DoctorView(
         SortedMap<String, HostInspection> hosts,
@@ -28,7 +31,8 @@ public record DoctorView(
         List<PortProbeResult> probes,
         List<HostLatency> latencies,
 
-        List<LegacyStatus> legacyContainers) {
+        List<LegacyStatus> legacyContainers,
+ Set<String> partlyResolved) {
 
     private static final String FORMAT_VERSION = "1.0";
     private static final int KILOBYTES_PER_MEGABYTE = 1024;
@@ -52,7 +56,7 @@ public record DoctorView(
                                 latency.betweenManagers(),
                                 latency.roundTrip()))
                         .toList(),
-                legacyContainers);
+                legacyContainers, partlyResolved.stream().map(display).collect(Collectors.toSet()));
     }
 
     /** Returns the tables, followed by the problems. */
@@ -124,7 +128,7 @@ public record DoctorView(
     public String json(ProblemsView problems) {
         return JsonWriter.toJson(problems.addTo(JsonWriter.object()
                 .with("format_version", FORMAT_VERSION)
-                .withEach("hosts", hosts.entrySet(), DoctorView::hostJson)
+                .withEach("hosts", hosts.entrySet(), this::hostJson)
                 .withEach("legacy_swarm", legacyContainers, LegacySwarmView::json)
                 .withEach(
                         "ports",
@@ -138,8 +142,9 @@ public record DoctorView(
                 .with("latency", new LatencyView(latencies).json())));
     }
 
-    private static JsonWriter.Fields hostJson(Map.Entry<String, HostInspection> host) {
+    private JsonWriter.Fields hostJson(Map.Entry<String, HostInspection> host) {
         HostInspection inspection = host.getValue();
+        boolean resolves = inspection.unresolvedRegistries().isEmpty();
         return JsonWriter.object()
                 .with("name", host.getKey())
                 .with("engine", inspection.engineVersion())
@@ -148,7 +153,7 @@ public record DoctorView(
                 .with("free_kilobytes", inspection.freeKilobytes())
                 .with("clock_skew_milliseconds", inspection.clockSkew().toMillis())
                 .with("mtu", inspection.mtu())
-                .with("resolves", inspection.unresolvedRegistries().isEmpty())
+                .with("resolves", resolves && partlyResolved.contains(host.getKey()) ? null : resolves)
                 .with("missing_modules", inspection.missingModules())
                 .with("routes", inspection.routes());
     }

@@ -2,6 +2,7 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import io.skep.cli.health.Problem;
 import io.skep.plans.failure.NextStep;
 import io.skep.provision.doctor.HostInspection;
@@ -39,7 +40,7 @@ class DoctorViewTest {
                     new PortProbeResult("a", "b", GOSSIP, PortProbeResult.PortState.BLOCKED),
                     new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
             List.of(),
-            List.of());
+            List.of(), Set.of());
     private static final ProblemsView PROBLEMS = new ProblemsView(
             List.of(Problem.error(
                     "port",
@@ -68,7 +69,7 @@ class DoctorViewTest {
 
     @Test
     void reports_that_no_problems_were_found() {
-        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of())
+        assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of(), Set.of())
                         .text(new ProblemsView(List.of(), Optional.empty(), "skep")))
                 .endsWith("No problems found.");
     }

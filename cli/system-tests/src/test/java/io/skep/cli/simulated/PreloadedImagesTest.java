@@ -285,6 +285,40 @@ class PreloadedImagesTest {
     }
 
     @Test
+    void doctor_says_which_registries_an_unbuilt_archive_kept_it_from_resolving() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB.replace("web:1", "shop.invalid/web:1"), "shop.invalid/web:1");
+        fleet.edit(ENGINE, PRELOADING);
+        apply(fleet);
+        assertThat(fleet.runSuccessfully("doctor", "-no-ports", "-json"))
+                .containsPattern("\"resolves\": ?true")
+                .doesNotContain("did not resolve");
+
+        Files.delete(directory.resolve("web.tar"));
+
+        assertThat(fleet.runSuccessfully("doctor", "-no-ports", "-json"))
+                .contains("skep did not resolve shop.invalid")
+                .containsPattern("\"resolves\": ?null")
+                .doesNotContainPattern("\"resolves\": ?true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.hostname==m, false", "node.role!=worker, false", "node.labels.by_hand==yes, true"})
+    void doctor_leaves_out_the_hosts_that_constraints_exclude(String constraint, boolean checksWorkers)
+            throws Exception {
+        Fleet fleet = fleet(
+                "service \"web\" { image = \"shop.invalid/web:1\"  constraints = [\"" + constraint + "\"] }\n", "web:1");
+
+        List<String> warnings = doctor(fleet)
+                .lines()
+                .filter(line -> line.contains("cannot resolve"))
+                .toList();
+
+        assertThat(warnings).anyMatch(line -> line.matches("Warning: .*\\bm\\b.*"));
+        assertThat(warnings.stream().anyMatch(line -> line.matches("Warning: .*\\bw.*: .*")))
+                .isEqualTo(checksWorkers);
+    }
+
+    @Test
     void the_preflight_resolves_the_registries_of_images_that_no_archive_has_or_may_have() throws Exception {
         Fleet fleet = fleet(ARCHIVE + """
                 service "web" { image = "shop.invalid/web:1" }

@@ -1,5 +1,8 @@
 package io.skep.cli.command.inspect;
 
+import io.skep.swarm.service.placement.DeclaredPlacement;
+import java.util.HashSet;
+import java.util.Set;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
@@ -49,7 +52,8 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         ReadContext context = hosts.context();
         HostRequirements requirements = new HostRequirements(topology.resources());
         HostChecks checks = requirements.checks();
-        RequiredRegistries registries = new RequiredRegistries(context, topology.resources());
+        RequiredRegistries registries = new RequiredRegistries(context, topology.resources(), new DeclaredPlacement(topology.resources())::mayRunOn);
+        Set<String> partlyResolved = new HashSet<>();
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
         TreeMap<String, HostInspection> nodes = new TreeMap<>();
         List<ProbeEndpoint> endpoints = new ArrayList<>();
@@ -74,6 +78,11 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
                     nodes.put(name, inspection);
                 }
                 findings.addAll(checks.of(name, inspection));
+                Set<String> unchecked = registries.undecided(host);
+                if (!unchecked.isEmpty()) {
+                    partlyResolved.add(name);
+                    findings.add(uncheckedRegistries(name, unchecked));
+                }
                 if (topology.resources().containsKey(host.engine())) {
                     boolean isSwarmMember = topology.resources().containsKey(host.node());
                     EnginePreflight.checkCurrentSettings(name, connection, isSwarmMember)
@@ -106,7 +115,17 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         List<HostLatency> latencies = measureLatency ? LatencyProbe.measure(endpoints) : List.of();
         findings.addAll(HostLatency.findings(latencies));
         return new DoctorRun(
-                hosts, findings, new DoctorView(inspections, requiredPorts, probes, latencies, legacy), displayNames);
+                hosts, findings, new DoctorView(inspections, requiredPorts, probes, latencies, legacy, partlyResolved), displayNames);
+    }
+
+    private static Finding uncheckedRegistries(String name, Set<String> registries) {
+        return new Finding(
+                false,
+                "dns",
+                name,
+                "skep did not resolve " + String.join(", ", registries)
+                        + ", because an archive that has yet to be built may have the images",
+                "Run `skep apply` to build the archive");
     }
 
     private static Optional<Finding> checkUnmanagedLegacySwarm(String name, List<LegacyStatus> legacy) {
