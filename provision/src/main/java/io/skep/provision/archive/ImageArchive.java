@@ -1,6 +1,5 @@
 package io.skep.provision.archive;
 
-import java.util.stream.Collectors;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.image.ImageContent;
 import java.io.BufferedInputStream;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;

@@ -1,6 +1,5 @@
 package io.skep.provision.doctor;
 
-import java.util.function.BiPredicate;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,7 +74,9 @@ public final class RequiredRegistries {
         Entries engine = spec(host.engine());
         TreeSet<String> names = new TreeSet<>();
         if (!usesProxy(EngineSpec.of(engine))) {
-            images(host).stream().filter(image -> preloaded.onHost(host, image) == status).forEach(image -> serversOf(image, engine).forEach(names::add));
+            images(host).stream()
+                    .filter(image -> preloaded.onHost(host, image) == status)
+                    .forEach(image -> serversOf(image, engine).forEach(names::add));
             names.removeIf(NOT_A_NAME.asMatchPredicate());
         }
         return names;

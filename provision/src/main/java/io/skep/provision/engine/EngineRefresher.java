@@ -12,14 +12,12 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.DockerGroup;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
-import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
 import io.skep.provision.engine.installer.EngineInstaller;
@@ -29,7 +27,6 @@ import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.step.SystemPatches;
 import io.skep.provision.facts.HostFacts;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +116,12 @@ record EngineRefresher(
                 .with(EngineSource.SCRIPT.keyword(), requestedValue(EngineSource.SCRIPT.keyword()))
                 .with(EngineSource.ARCHIVE.keyword(), observedSourceBlock(EngineSource.ARCHIVE, host))
                 .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
-                .overlaidWith(new LoadedArchives(context.directory(), requested.preload(), stored.preload(), EngineOutputs.of(target.outputs()).loadedArchives()).observe(host, status))
+                .overlaidWith(new LoadedArchives(
+                                context.directory(),
+                                requested.preload(),
+                                stored.preload(),
+                                EngineOutputs.of(target.outputs()).loadedArchives())
+                        .observe(host, status))
                 .with(
                         EngineSpec.ROOTLESS,
                         Rootless.readUser(host).<Value>map(Values::text).orElse(Value.NOTHING))

@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import java.util.ArrayList;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
@@ -55,6 +54,7 @@ import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ServerCertificate;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.core.model.Difference;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

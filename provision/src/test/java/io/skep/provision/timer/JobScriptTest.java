@@ -165,7 +165,8 @@ class JobScriptTest {
                         .collect(Collectors.joining()));
         write("updates", "");
         TimerScript script = JobTimersType.script("report", Cron.parse("@daily", "UTC"));
-        return shell.run("set -euf -- " + arguments + "; run=. time=600 deadline=900\n" + script.always() + script.code());
+        return shell.run(
+                "set -euf -- " + arguments + "; run=. time=600 deadline=900\n" + script.always() + script.code());
     }
 
     private void write(String file, String text) throws IOException {

@@ -1,6 +1,5 @@
 package io.skep.swarm.service;
 
-import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
@@ -16,13 +15,12 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
-import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -79,7 +77,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
-                new PlatformCheck(describeResource(), image, resolved.platforms()).check(manager, Placement.of(desired.spec())::isEligible).ifPresent(diagnostics::add);
+                new PlatformCheck(describeResource(), image, resolved.platforms())
+                        .check(manager, Placement.of(desired.spec())::isEligible)
+                        .ifPresent(diagnostics::add);
                 ImageName pinnedImage =
                         image.hasDigest() || resolved.digest().isEmpty() ? image : image.withDigest(resolved.digest());
                 yield new PinnedSpec(
@@ -127,9 +127,10 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         "Cannot resolve image",
                         describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
                                 + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
-                .withHint(ServiceSpec.of(desired.spec()).isInStack()
- ? "Correct the image's name, or add an archive that has the image to the engines' preload."
- : "If the nodes already have the image, set resolve_image = \"never\".")
+                .withHint(
+                        ServiceSpec.of(desired.spec()).isInStack()
+                                ? "Correct the image's name, or add an archive that has the image to the engines' preload."
+                                : "If the nodes already have the image, set resolve_image = \"never\".")
                 .asWarning();
     }
 

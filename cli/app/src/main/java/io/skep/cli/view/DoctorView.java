@@ -1,7 +1,5 @@
 package io.skep.cli.view;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.provision.doctor.HostInspection;
@@ -14,9 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Renders the results of {@code skep doctor} as tables or as JSON. Has no side effects.
@@ -32,7 +32,7 @@ public record DoctorView(
         List<HostLatency> latencies,
 
         List<LegacyStatus> legacyContainers,
- Set<String> partlyResolved) {
+        Set<String> partlyResolved) {
 
     private static final String FORMAT_VERSION = "1.0";
     private static final int KILOBYTES_PER_MEGABYTE = 1024;
@@ -56,7 +56,8 @@ public record DoctorView(
                                 latency.betweenManagers(),
                                 latency.roundTrip()))
                         .toList(),
-                legacyContainers, partlyResolved.stream().map(display).collect(Collectors.toSet()));
+                legacyContainers,
+                partlyResolved.stream().map(display).collect(Collectors.toSet()));
     }
 
     /** Returns the tables, followed by the problems. */
@@ -153,7 +154,7 @@ public record DoctorView(
                 .with("free_kilobytes", inspection.freeKilobytes())
                 .with("clock_skew_milliseconds", inspection.clockSkew().toMillis())
                 .with("mtu", inspection.mtu())
-                .with("resolves", resolves && partlyResolved.contains(host.getKey()) ? null : resolves)
+                .with("resolves", (resolves && partlyResolved.contains(host.getKey())) ? null : resolves)
                 .with("missing_modules", inspection.missingModules())
                 .with("routes", inspection.routes());
     }

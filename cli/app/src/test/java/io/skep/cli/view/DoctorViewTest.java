@@ -2,7 +2,6 @@ package io.skep.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import io.skep.cli.health.Problem;
 import io.skep.plans.failure.NextStep;
 import io.skep.provision.doctor.HostInspection;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,8 @@ class DoctorViewTest {
                     new PortProbeResult("a", "b", GOSSIP, PortProbeResult.PortState.BLOCKED),
                     new PortProbeResult("b", "a", GOSSIP, PortProbeResult.PortState.OPEN)),
             List.of(),
-            List.of(), Set.of());
+            List.of(),
+            Set.of());
     private static final ProblemsView PROBLEMS = new ProblemsView(
             List.of(Problem.error(
                     "port",

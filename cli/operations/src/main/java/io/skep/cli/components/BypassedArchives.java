@@ -36,7 +36,8 @@ import java.util.stream.Collectors;
  */
 final class BypassedArchives implements PlanCheck {
     private static final int MAX_LISTED = 5;
-    private static final String NEW_TAG = "To run the archive's image, save it under a tag that no registry has, and use that tag in the service.";
+    private static final String NEW_TAG =
+            "To run the archive's image, save it under a tag that no registry has, and use that tag in the service.";
 
     /** @param digest the digest that the service has after the plan, or an empty string */
     private record Use(Address service, String digest, boolean inStack) {}
@@ -81,8 +82,8 @@ final class BypassedArchives implements PlanCheck {
                 // Only the swarm knows a digest that an apply resolved, and an update keeps it.
                 ImageName planned = new ImageName(service.image());
                 ImageName current = new ImageName(running.getOrDefault(ObjectNames.dockerName(address), ""));
-                boolean kept = current.withoutDigest().equals(planned)
-                        && !(context.change(address) instanceof Change.Replace);
+                boolean kept =
+                        current.withoutDigest().equals(planned) && !(context.change(address) instanceof Change.Replace);
                 uses.computeIfAbsent(ImageTag.normalize(planned.text()), _ -> new ArrayList<>())
                         .add(new Use(address, (kept ? current : planned).digest(), service.isInStack()));
             }

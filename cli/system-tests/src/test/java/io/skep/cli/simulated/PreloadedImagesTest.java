@@ -2,12 +2,13 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -242,12 +243,16 @@ class PreloadedImagesTest {
         Fleet fleet = fleet("stack \"shop\" { compose = \"compose.yaml\" }\n", "web:1");
         Files.writeString(directory.resolve("compose.yaml"), "services: {app: {image: 'web:1'}}\n");
         fleet.world.engine("m").registry().denyImage("web:1", "no such host");
-        assertThat(plan(fleet)).contains("Cannot resolve image", "engines' preload").doesNotContain("set resolve_image");
+        assertThat(plan(fleet))
+                .contains("Cannot resolve image", "engines' preload")
+                .doesNotContain("set resolve_image");
 
         fleet.edit(ENGINE, PRELOADING_FIRST);
         assertThat(apply(fleet)).doesNotContain("Warning");
         nameImage(fleet, "c3", "web:1", "web@" + DIGEST);
-        assertThat(plan(fleet)).contains("A registry overrides", "write its digest").doesNotContain("resolve_image");
+        assertThat(plan(fleet))
+                .contains("A registry overrides", "write its digest")
+                .doesNotContain("resolve_image");
     }
 
     @Test
@@ -306,16 +311,13 @@ class PreloadedImagesTest {
     void doctor_leaves_out_the_hosts_that_constraints_exclude(String constraint, boolean checksWorkers)
             throws Exception {
         Fleet fleet = fleet(
-                "service \"web\" { image = \"shop.invalid/web:1\"  constraints = [\"" + constraint + "\"] }\n", "web:1");
+                "service \"web\" { image = \"shop.invalid/web:1\"  constraints = [\"" + constraint + "\"] }\n",
+                "web:1");
 
-        List<String> warnings = doctor(fleet)
-                .lines()
-                .filter(line -> line.contains("cannot resolve"))
-                .toList();
+        String output = doctor(fleet);
 
-        assertThat(warnings).anyMatch(line -> line.matches("Warning: .*\\bm\\b.*"));
-        assertThat(warnings.stream().anyMatch(line -> line.matches("Warning: .*\\bw.*: .*")))
-                .isEqualTo(checksWorkers);
+        assertThat(output).contains("m: the host cannot resolve shop.invalid");
+        assertThat(output.contains("The same applies to w-0, w-1")).as(output).isEqualTo(checksWorkers);
     }
 
     @Test
@@ -369,9 +371,8 @@ class PreloadedImagesTest {
         return output;
     }
 
-    /** Returns the plan's text, without its line breaks. */
     private static String plan(Fleet fleet) {
-        return fleet.runSuccessfully("plan").replaceAll("\\s+", " ");
+        return fleet.runSuccessfully("plan");
     }
 
     /** Gives an image further names on the manager, as a pull or a load by hand does. */

@@ -1,6 +1,5 @@
 package io.skep.provision.engine.daemon;
 
-import java.util.ArrayList;
 import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -10,6 +9,7 @@ import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

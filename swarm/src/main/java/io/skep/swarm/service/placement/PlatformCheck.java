@@ -39,8 +39,8 @@ public record PlatformCheck(String service, ImageName image, List<Platform> supp
             return Optional.empty();
         }
         List<String> names = supported.stream().map(Platform::toString).toList();
-        String detail = service + ": image " + image.text() + " supports only " + String.join(", ", names)
-                + ", but " + String.join(", ", incompatible) + ".";
+        String detail = service + ": image " + image.text() + " supports only " + String.join(", ", names) + ", but "
+                + String.join(", ", incompatible) + ".";
         return Optional.of(
                 incompatible.size() == eligible.size()
                         ? Diagnostic.error("No node can run the image", detail)

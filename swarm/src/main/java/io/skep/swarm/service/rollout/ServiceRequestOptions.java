@@ -1,25 +1,25 @@
 package io.skep.swarm.service.rollout;
 
-import io.skep.plans.failure.NextStep;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.resource.Address;
-import io.skep.swarm.service.placement.PlatformCheck;
-import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.image.Platform;
-import java.util.Optional;
-import java.util.List;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.Registry;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The inputs of a request that creates or updates a service: the registry credentials for its nodes, and the spec. The
@@ -35,7 +35,8 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
      * @param currentImage the service's current image, or an empty string for a new service
      */
     public static ServiceRequestOptions of(
-            EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage) throws RemoteException, InterruptedException {
+            EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage)
+            throws RemoteException, InterruptedException {
         ServiceSpec service = ServiceSpec.of(spec);
         ImageName image = new ImageName(service.image().isEmpty() ? currentImage : service.image());
         if (image.isBuilt()) {

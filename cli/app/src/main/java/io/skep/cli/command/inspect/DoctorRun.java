@@ -1,8 +1,5 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.swarm.service.placement.DeclaredPlacement;
-import java.util.HashSet;
-import java.util.Set;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.operation.RefreshedHosts;
 import io.skep.cli.session.CommandSession;
@@ -29,11 +26,14 @@ import io.skep.provision.doctor.RequiredRegistries;
 import io.skep.provision.doctor.SwarmPort;
 import io.skep.provision.engine.preflight.EnginePreflight;
 import io.skep.swarm.legacy.LegacyStatus;
+import io.skep.swarm.service.placement.DeclaredPlacement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -52,7 +52,8 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         ReadContext context = hosts.context();
         HostRequirements requirements = new HostRequirements(topology.resources());
         HostChecks checks = requirements.checks();
-        RequiredRegistries registries = new RequiredRegistries(context, topology.resources(), new DeclaredPlacement(topology.resources())::mayRunOn);
+        RequiredRegistries registries = new RequiredRegistries(
+                context, topology.resources(), new DeclaredPlacement(topology.resources())::mayRunOn);
         Set<String> partlyResolved = new HashSet<>();
         TreeMap<String, HostInspection> inspections = new TreeMap<>();
         TreeMap<String, HostInspection> nodes = new TreeMap<>();
@@ -115,7 +116,10 @@ record DoctorRun(RefreshedHosts hosts, List<Finding> findings, DoctorView view, 
         List<HostLatency> latencies = measureLatency ? LatencyProbe.measure(endpoints) : List.of();
         findings.addAll(HostLatency.findings(latencies));
         return new DoctorRun(
-                hosts, findings, new DoctorView(inspections, requiredPorts, probes, latencies, legacy, partlyResolved), displayNames);
+                hosts,
+                findings,
+                new DoctorView(inspections, requiredPorts, probes, latencies, legacy, partlyResolved),
+                displayNames);
     }
 
     private static Finding uncheckedRegistries(String name, Set<String> registries) {
