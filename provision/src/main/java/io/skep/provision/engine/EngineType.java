@@ -303,8 +303,7 @@ public final class EngineType
 
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
-        List<Difference> revised = new ArrayList<>(differences);
-        revised.addAll(LoadedArchives.differences(observed));
+        List<Difference> revised = new ArrayList<>(LoadedArchives.markChanged(differences, observed));
         if (observed.get(EngineSpec.INTERRUPTED_CHANGE).equals(EngineSpec.TRUE)) {
             revised.add(EngineSteps.INTERRUPTED);
         }

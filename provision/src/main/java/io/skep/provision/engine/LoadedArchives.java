@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import java.util.stream.IntStream;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -57,21 +58,36 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
                 .with(EngineSpec.CHANGED_ARCHIVES, changed.isEmpty() ? Value.NOTHING : Values.texts(changed));
     }
 
-    /** Returns a difference for each archive that has changed since it was loaded. */
-    static List<Difference> differences(Entries observed) {
-        return Values.itemsOf(observed, EngineSpec.CHANGED_ARCHIVES).stream()
-                .map(position -> nameAt(observed, position))
-                .map(name ->
-                        new Difference(EngineSpec.PRELOAD, Values.text(name), Values.text(name + " (changed)"), false))
+    /** Returns the differences with the changed archives marked in that of the preload, because a plan shows one for each path. */
+    static List<Difference> markChanged(List<Difference> differences, Entries observed) {
+        List<Value> positions = Values.itemsOf(observed, EngineSpec.CHANGED_ARCHIVES);
+        if (positions.isEmpty()) {
+            return differences;
+        }
+        Value loaded = observed.get(EngineSpec.PRELOAD);
+        List<Value> changed = IntStream.range(0, itemsOf(loaded).size())
+                .filter(index -> positions.contains(Values.text(Integer.toString(index))))
+                .mapToObj(itemsOf(loaded)::get)
                 .toList();
+        Difference plain = differences.stream()
+                .filter(difference -> difference.path().equals(EngineSpec.PRELOAD))
+                .findFirst()
+                .orElse(new Difference(EngineSpec.PRELOAD, loaded, loaded, false));
+        List<Value> marked = itemsOf(plain.after()).stream()
+                .map(archive -> archive instanceof Value.Text(String name) && changed.contains(archive)
+                        ? Values.text(name + " (changed)")
+                        : archive)
+                .toList();
+        List<Difference> revised = new ArrayList<>(differences);
+        revised.remove(plain);
+        revised.add(new Difference(
+                EngineSpec.PRELOAD, plain.before(), marked.isEmpty() ? plain.after() : new Value.Items(marked), false));
+        return revised;
     }
 
-    private static String nameAt(Entries observed, Value position) {
-        return position instanceof Value.Text(String index)
-                        && observed.get(EngineSpec.PRELOAD) instanceof Value.Items(var archives)
-                        && archives.get(Integer.parseInt(index)) instanceof Value.Text(String name)
-                ? name
-                : "an archive";
+    /** A list that is sensitive or unknown as a whole has no items to mark. */
+    private static List<Value> itemsOf(Value archives) {
+        return archives instanceof Value.Items(List<Value> items) ? items : List.of();
     }
 
     /**

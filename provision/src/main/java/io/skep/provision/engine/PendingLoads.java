@@ -133,9 +133,8 @@ public record PendingLoads(List<Load> loads) {
             for (ImageArchive.Image image : images.missingImages(host, file)) {
                 for (String tag : tagsOf(image)) {
                     String current = images.tags().getOrDefault(tag, "");
-                    // The containerd store gives a digest to loaded images too, so only the state tells who moved the
-                    // tag.
-                    boolean pulled = !digestsOf(current, tag).isEmpty() && (wasLoaded || !images.usesContainerdStore());
+                    // The containerd store lists digests for loaded images too, and not for all pulled ones.
+                    boolean pulled = images.usesContainerdStore() ? (wasLoaded && !current.isEmpty()) : !digestsOf(current, tag).isEmpty();
                     if (!current.equals(image.id())) {
                         loads.add(new Load(
                                 engine.host(), tag, pulled ? Cause.PULLED : Cause.DIFFERS, digestsOf(image.id(), tag)));

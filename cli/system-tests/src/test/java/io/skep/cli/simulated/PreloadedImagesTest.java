@@ -256,6 +256,21 @@ class PreloadedImagesTest {
     }
 
     @Test
+    void a_plan_names_every_replaced_archive_beside_a_new_one() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        writeArchive("second.tar", "api:1");
+        writeArchive("third.tar", "db:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        fleet.edit("[\"first.tar\"", "[\"second.tar\", \"first.tar\"");
+        apply(fleet);
+        writeArchive("first.tar", "web:1", "b2");
+        writeArchive("second.tar", "api:1", "c3");
+        fleet.edit("\"first.tar\"]", "\"first.tar\", \"third.tar\"]");
+
+        assertThat(apply(fleet)).contains("first.tar (changed)", "second.tar (changed)", "\"third.tar\"");
+    }
+
+    @Test
     void resolve_image_always_prefers_the_registry() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB.replace(" }", "  resolve_image = \"always\" }"), "web:1");
         fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
