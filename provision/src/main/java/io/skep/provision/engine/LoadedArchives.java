@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import java.util.stream.IntStream;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Observes which of its archives an engine has loaded.

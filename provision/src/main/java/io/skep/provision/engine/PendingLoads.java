@@ -134,7 +134,9 @@ public record PendingLoads(List<Load> loads) {
                 for (String tag : tagsOf(image)) {
                     String current = images.tags().getOrDefault(tag, "");
                     // The containerd store lists digests for loaded images too, and not for all pulled ones.
-                    boolean pulled = images.usesContainerdStore() ? (wasLoaded && !current.isEmpty()) : !digestsOf(current, tag).isEmpty();
+                    boolean pulled = images.usesContainerdStore()
+                            ? (wasLoaded && !current.isEmpty())
+                            : !digestsOf(current, tag).isEmpty();
                     if (!current.equals(image.id())) {
                         loads.add(new Load(
                                 engine.host(), tag, pulled ? Cause.PULLED : Cause.DIFFERS, digestsOf(image.id(), tag)));
