@@ -20,9 +20,9 @@ import io.skep.provision.firewall.FirewallType;
 import io.skep.provision.firewall.MemberType;
 import io.skep.provision.setting.ResticCheck;
 import io.skep.provision.setting.SettingBlock;
-import io.skep.provision.setting.SettingKind;
 import io.skep.provision.setting.SettingType;
 import io.skep.provision.setting.SettingsCheck;
+import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.OutdatedBackupScripts;
@@ -47,7 +47,7 @@ public final class ProvisionTypes {
 
     /** Returns the resource types. */
     public static List<ResourceType> resources() {
-        Stream<ResourceType> settings = Stream.of(SettingKind.values()).map(SettingType::new);
+        Stream<ResourceType> settings = SettingKinds.all().stream().map(SettingType::new);
         return Stream.concat(
                         Stream.of(
                                 new EngineType(),
@@ -68,7 +68,7 @@ public final class ProvisionTypes {
      * its host block.
      */
     public static List<BlockType> blocks() {
-        Stream<BlockType> settings = Stream.of(SettingKind.values()).map(SettingBlock::new);
+        Stream<BlockType> settings = SettingKinds.all().stream().map(SettingBlock::new);
         return Stream.concat(Stream.of(new EngineBlock(), new TlsBlock()), settings)
                 .toList();
     }

@@ -17,9 +17,9 @@ public final class Wording {
         return count + " " + plural(count, noun);
     }
 
-    /** Returns the noun alone, with an "s" unless the count is 1. */
+    /** Returns the noun alone, in the plural unless the count is 1. */
     public static String plural(long count, String noun) {
-        return count == 1 ? noun : noun + "s";
+        return count == 1 ? noun : noun.replaceFirst("(?<=[^aeiou])y$", "ie") + "s";
     }
 
     /** Lists at most {@code limit} items, and counts the rest: {@code a, b and 3 more}. */

@@ -14,6 +14,8 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceType.Coupling;
+import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -49,7 +51,7 @@ import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.engine.step.UninstallEngine;
 import io.skep.provision.engine.step.UpdateDockerGroup;
 import io.skep.provision.setting.HostSettings;
-import io.skep.provision.setting.SettingKind;
+import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ServerCertificate;
@@ -325,7 +327,7 @@ public final class EngineType
                             false))
                     : List.of();
         }
-        if (SettingKind.of(dependencyChange.address()).isPresent()
+        if (SettingKinds.of(dependencyChange.address()).isPresent()
                 && HostSettings.needsRestart(EngineSpec.of(desired), dependencyChange)) {
             String block = dependencyChange.address().block().toString();
             return List.of(new Difference(
@@ -346,7 +348,7 @@ public final class EngineType
     /** {@code SettingsOrder} places a host's settings, because it can give way to the disruption rules. */
     @Override
     public boolean waitsFor(Change dependencyChange) {
-        return SettingKind.of(dependencyChange.address()).isEmpty();
+        return SettingKinds.of(dependencyChange.address()).isEmpty();
     }
 
     static Optional<Entries> plannedSpec(Change archive) {

@@ -1,6 +1,7 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -9,18 +10,27 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.retry.Backoff;
-import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.resource.OnHostType;
-import io.skep.provision.setting.SettingCall.Answer;
-import io.skep.provision.ssh.auth.LoginRejectedException;
-import java.time.Duration;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingIntent.Phase;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.SettingScript.Query;
+import io.skep.provision.setting.kind.CommandSetting;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Applies or removes one setting on one host. The host reverts the change if it fails, and also if it concerns access to the host
@@ -34,20 +44,19 @@ public record ChangeSetting(
         Address address, Entries spec, boolean remove, List<String> dropped, List<String> markers, boolean rolling)
         implements Step {
 
-    static final String END_TRIAL = """
-            trial=/var/lib/skep/settings/trial
-            exec 9> /run/skep-settings/lock && flock 9 || exit 1
-            [ "$(cat $trial/armed 2> /dev/null)" = "$2" ] || exit 3
-            if [ "$1" = confirm ]; then rm -rf $trial; else sh $trial/revert; fi
-            """;
-
+    /** The fields that a step adds to the spec. All but the first are components of {@link SettingIntent}. */
     static final String LOSES_CONTENT = "loses_content";
 
-    private static final int ALREADY_REVERTED = 3;
+    static final String KEPT = "kept";
+    static final String ARRIVING = "arriving";
+    static final String DIFFERS = "differs";
+
     private static final int SHOWN_LINES = 12;
 
-    private record Login(@Default("root") String user) {
-        static final SpecReader<Login> READER = SpecReader.of(Login.class);
+    /** An earlier release planned a step that only makes containerd wait with {@code containerd_waits} instead of {@code differs}. */
+    private record Added(
+            List<String> kept, List<String> arriving, Optional<List<String>> differs, boolean containerdWaits) {
+        static final SpecReader<Added> READER = SpecReader.of(Added.class);
     }
 
     @Override
@@ -57,9 +66,9 @@ public record ChangeSetting(
 
     @Override
     public String title() {
-        String subject = SettingSpec.of(spec).subject(kind()).orElse(address.name());
-        return (remove ? "Undo " : kind() == SettingKind.COMMAND ? "Run " : "Configure ") + address.kind() + " "
-                + subject + " on " + target().label();
+        String subject = kind().read(address, spec).subject().orElse(address.name());
+        return (remove ? "Undo " : isCommand() ? "Run " : "Configure ") + address.kind() + " " + subject + " on "
+                + target().label();
     }
 
     @Override
@@ -72,78 +81,128 @@ public record ChangeSetting(
         return spec.entries().containsKey(LOSES_CONTENT);
     }
 
-    private String action() {
-        if (remove) {
-            return SettingCall.REMOVE;
-        }
-        return spec.entries().containsKey(ObservedSetting.CONTAINERD_WAITS) ? SettingCall.ORDER : SettingCall.APPLY;
+    private SettingKind kind() {
+        return SettingKinds.of(address).orElseThrow();
     }
 
-    private SettingKind kind() {
-        return SettingKind.of(address).orElseThrow();
+    private boolean isCommand() {
+        return kind().equals(CommandSetting.KIND);
+    }
+
+    private SettingIntent intent(Phase phase, Entries values, String login, Ownership owner) {
+        Added added = Added.READER.read(values);
+        // A claim may have been unknown to the plan.
+        List<String> claims = remove ? List.of() : kind().read(address, values).claims();
+        return new SettingIntent(
+                phase,
+                added.kept(),
+                dropped.stream().filter(claim -> !claims.contains(claim)).toList(),
+                added.arriving(),
+                added.containerdWaits() ? Optional.of(List.of()) : added.differs(),
+                SettingObservation.isSensitive(spec),
+                login,
+                owner);
+    }
+
+    /** Returns what the step would decide if the host stayed as the refresh has read it. */
+    SettingChange rehearse(SettingReadings.Reading reading) {
+        SettingIntent intent = intent(
+                Phase.PLAN, spec, reading.intent().login(), reading.intent().owner());
+        return SettingChange.decide(kind(), address, spec, remove, reading.facts(), intent);
     }
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Entries resolved = context.resolve(spec);
-        SortedMap<String, String> problems = remove ? new TreeMap<>() : SettingProblems.of(kind(), resolved);
-        // The keys that others have added need not be in a form that skep accepts.
-        if (SettingSpec.of(resolved).kept().contains("keys")) {
-            problems.remove("keys");
+        Entries values = context.resolve(spec);
+        Setting setting = kind().read(address, values);
+        SettingIntent intent =
+                intent(Phase.APPLY, values, SettingIntent.loginOf(context.outputs(target())), context.ownership());
+        if (!remove) {
+            validate(values, intent);
         }
+        Connection host = context.connect(target());
+        SettingControls controls = SettingControls.of(values);
+        SettingFacts facts = read(context, host, Query.of(address, List.of(setting), controls, intent));
+        SettingChange change = SettingChange.decide(kind(), address, values, remove, facts, intent);
+        List<String> obstacles = Stream.concat(
+                        change.refusals().stream(),
+                        change.missingThings().stream().map("there is no "::concat))
+                .toList();
+        if (!obstacles.isEmpty()) {
+            throw new UserError(
+                    target().label() + ": " + String.join("; ", obstacles) + ". Nothing was changed.", advice());
+        } else if (!remove) {
+            setting.deliver(context, address, target(), facts);
+        }
+        Optional<Command> command = change.command(kind(), controls, markers, SettingTrial.length());
+        if (command.isPresent()) {
+            carryOut(context, host, command.get());
+        }
+        return remove
+                ? Entries.NONE
+                : KeptFields.record(SettingType.outputs(kind(), setting.claims()), KeptFields.in(spec), Entries.NONE);
+    }
+
+    private void validate(Entries values, SettingIntent intent) {
+        Map<String, String> problems = kind().problems(address, values).errors();
+        // What others have added need not be in a form that skep accepts.
+        Stream.of("keys", "target", "sha256").filter(intent::keeps).forEach(problems::remove);
         if (!problems.isEmpty()) {
             throw new UserError(
                     String.join(" ", problems.values()), NextStep.manual("Correct " + address.block() + "."));
         }
-        if (kind() == SettingKind.RESTIC && !remove) {
-            new ResticDelivery(context, address, resolved).deliver();
+    }
+
+    private SettingFacts read(ApplyContext context, Connection host, Query query)
+            throws RemoteException, InterruptedException {
+        SettingFacts facts = answer(host.run(SettingScript.settleAndRead(query)));
+        if (facts.status() != 0) {
+            throw new UserError(target().label() + ": " + String.join("\n  ", facts.output()), advice());
+        } else if (facts.has("not_undone")) {
+            context.progress("warning: an earlier change was never confirmed. " + SettingTrial.outcome(facts));
         }
-        SettingCall call = SettingCall.of(address, resolved, action(), SettingBlock.isSensitive(spec))
-                .put("dropped", dropped)
-                .put("markers", markers)
-                .put("login", Login.READER.read(context.outputs(target())).user())
-                .put("trial_seconds", trial().toSeconds());
-        Connection host = context.connect(target());
-        Command command = SettingCall.command(List.of(call), kind().runsDetached());
-        CommandResult result = kind().runsDetached()
-                ? host.runDetached(context.stepId(), command, line -> report(context, line))
-                : host.run(command);
-        List<Answer> answers = SettingCall.answers(result.stdout());
+        return facts;
+    }
+
+    private SettingFacts answer(CommandResult result) throws RemoteException {
+        List<SettingFacts> answers = SettingFacts.parse(result.stdout());
         if (answers.isEmpty()) {
             throw new RemoteException(target().label() + ": " + (result.stdout() + result.stderr()).strip(), false)
                     .advising(advice());
         }
-        List<String> output = answers.getLast().output();
-        if (!result.isSuccess()) {
-            throw new UserError(
-                    target().label() + ": "
-                            + String.join(
-                                    "\n  ", output.subList(Math.max(0, output.size() - SHOWN_LINES), output.size()))
-                            + (kind() == SettingKind.COMMAND || kind() == SettingKind.PACKAGE
-                                    ? ""
-                                    : "\nThe change was undone."),
-                    advice());
-        }
-        if (kind() == SettingKind.COMMAND) {
-            output.forEach(context::progress);
-        }
-        for (String trial : answers.getLast().all("trial")) {
-            confirm(context, host, trial);
-        }
-        return remove
-                ? Entries.NONE
-                : KeptFields.record(
-                        SettingType.outputs(kind(), SettingSpec.of(resolved).claims(kind())),
-                        KeptFields.in(spec),
-                        Entries.NONE);
+        return answers.getLast();
     }
 
-    private static Duration trial() {
-        return TimeLimits.scale(Duration.ofSeconds(SettingCall.TRIAL_SECONDS));
+    private void carryOut(ApplyContext context, Connection host, Command command)
+            throws RemoteException, InterruptedException {
+        // Each attempt decides anew, after any earlier one has ended, so it must not get that one's result.
+        SettingFacts said = answer(
+                kind().has(Trait.DETACHED)
+                        ? host.runDetached(
+                                context.stepId() + "." + context.now().toEpochMilli(),
+                                command,
+                                line -> report(context, line))
+                        : host.run(command));
+        List<String> output = said.output();
+        if (said.status() != 0) {
+            throw new UserError(
+                    (target().label() + ": "
+                                    + String.join(
+                                            "\n  ",
+                                            output.subList(Math.max(0, output.size() - SHOWN_LINES), output.size()))
+                                    + "\n" + SettingTrial.outcome(said))
+                            .strip(),
+                    advice());
+        } else if (isCommand()) {
+            output.forEach(context::progress);
+        }
+        for (String token : said.all("trial")) {
+            new SettingTrial(context, host, token, said).confirm(target(), advice());
+        }
     }
 
     private static void report(ApplyContext context, String line) {
-        if (SettingCall.isOutput(line)) {
+        if (SettingFacts.isOutput(line)) {
             context.progress(line);
         }
     }
@@ -158,52 +217,5 @@ public record ChangeSetting(
                         ? "Fix the host. To leave it as it is, add the block removed { from = " + address.block()
                                 + "  lifecycle { destroy = false } }."
                         : "Correct " + address.block() + ", or fix the host.");
-    }
-
-    /** The open connection proves nothing, because it has already logged in. */
-    private void confirm(ApplyContext context, Connection host, String trial)
-            throws RemoteException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                if (host.runOnNewConnection(endTrial("confirm", trial)).isSuccess()) {
-                    return;
-                }
-                break;
-            } catch (RemoteException failure) {
-                // sshd refuses connections while it restarts, but it penalizes an address for each rejected login.
-                if (attempt == 3 || failure instanceof LoginRejectedException) {
-                    throw new UserError(
-                            target().label() + ": this change locks skep out (" + failure.getMessage() + "). "
-                                    + revert(context, host, trial),
-                            failure,
-                            advice());
-                }
-                context.sleep(Duration.ofSeconds(attempt));
-            }
-        }
-        throw new RemoteException(target().label() + ": the host undid the change before skep could confirm it", true);
-    }
-
-    /** Reverts the trial through the open connection, or waits for the host's timer if that no longer works. */
-    private static String revert(ApplyContext context, Connection host, String trial) throws InterruptedException {
-        Backoff backoff = context.backoff(Duration.ofSeconds(SettingCall.TRIAL_SECONDS + 30), Duration.ofSeconds(15));
-        String lastError;
-        do {
-            try {
-                int status = host.run(endTrial("revert", trial)).exitCode();
-                if (status == 0 || status == ALREADY_REVERTED) {
-                    return "The change was undone.";
-                }
-                lastError = "undoing it exited with " + status;
-            } catch (RemoteException e) {
-                lastError = String.valueOf(e.getMessage());
-                context.progress("waiting for the host to undo the change");
-            }
-        } while (backoff.awaitNext());
-        return "The host's timer should have undone the change, but skep still cannot log in (" + lastError + ").";
-    }
-
-    private static Command endTrial(String outcome, String trial) {
-        return Command.mutating("sh", "-c", END_TRIAL, SettingCall.MARKER + "-trial", outcome, trial);
     }
 }

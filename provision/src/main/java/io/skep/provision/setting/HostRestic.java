@@ -1,10 +1,11 @@
 package io.skep.provision.setting;
 
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.setting.SettingCall.Answer;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.kind.PackageSetting;
+import io.skep.provision.setting.kind.ResticSetting;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,16 +33,18 @@ record HostRestic(String version, boolean reported) {
             "ubuntu.*22[.-]?04(?!\\d)|jammy", "0.12.1",
             "debian.11(?!\\d)|bullseye", "0.11.0");
 
-    static HostRestic of(Address setting, SettingSpec spec, Entries host, Optional<Answer> answer) {
-        Optional<String> reported = answer.stream()
-                .flatMap(said -> Stream.of("version", "candidate").flatMap(name -> said.all(name).stream()))
-                .findFirst();
+    static HostRestic of(Setting setting, Entries host, Optional<SettingFacts> answer) {
+        Optional<String> reported = answer.flatMap(said -> setting instanceof ResticSetting archive
+                ? archive.version(said)
+                : said.first("version").or(() -> said.first("candidate")));
         if (reported.isPresent()) {
             return new HostRestic(reported.get(), true);
-        } else if (setting.is(Kinds.RESTIC)) {
-            Matcher release = RELEASE.matcher(spec.archiveFile().location());
+        } else if (setting instanceof ResticSetting archive) {
+            Matcher release = RELEASE.matcher(archive.file().location());
             return new HostRestic(release.find() ? release.group(1) : "", false);
-        } else if (spec.repository().isPresent() || !spec.names().contains("restic")) {
+        } else if (!(setting instanceof PackageSetting packages)
+                || packages.hasRepository()
+                || !packages.names().contains("restic")) {
             return new HostRestic("", false);
         }
         String system = answer.map(said -> said.all("system").stream())

@@ -16,13 +16,20 @@ import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.setting.SelectedHosts.Candidate;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.kind.FileSetting;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Expands each setting of a topology into one resource per selected host, such as {@code file.motd["worker-0"]}. */
@@ -46,7 +53,7 @@ public final class HostSettings {
 
     public static Topology expand(Topology topology, Diagnostics diagnostics) {
         List<Resource> settings = new ArrayList<>();
-        for (SettingKind kind : SettingKind.values()) {
+        for (SettingKind kind : SettingKinds.all()) {
             settings.addAll(topology.resources()
                     .subMap(Address.lowerBound(kind.keyword()), Address.upperBound(kind.keyword()))
                     .values());
@@ -67,12 +74,12 @@ public final class HostSettings {
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
                         : new Resource(address, resource.spec(), dependencies(resource), resource.location()));
-        return topology.with(resources).with(directives());
+        return topology.with(resources).with(directives(settings));
     }
 
     private void addInstances(Resource setting) {
         Address block = setting.address();
-        SettingSpec spec = SettingSpec.of(setting.spec());
+        SettingControls spec = SettingControls.of(setting.spec());
         List<Candidate> selected = ResticSettings.installsRestic(block)
                 ? ResticSettings.select(setting, hosts, topology.resources())
                 : spec.hosts().map(hosts::matching).orElse(hosts.all());
@@ -86,7 +93,7 @@ public final class HostSettings {
             // The name outlasts a move of the host's block.
             Address address =
                     block.instance(block.unquotedKey().map(key -> key + "/").orElse("") + host.name());
-            Entries values = ((Entries) host.bind(setting.spec().with(SettingKind.HOSTS, Value.NOTHING)))
+            Entries values = ((Entries) host.bind(setting.spec().with(SettingControls.HOSTS, Value.NOTHING)))
                     .with(Kinds.HOST, Values.text(host.address().toString()));
             NavigableSet<Address> dependencies = new TreeSet<>(shared);
             dependencies.add(host.address());
@@ -135,8 +142,8 @@ public final class HostSettings {
 
     /** A setting for several hosts waits for another only on the same host, if that has it. Anything else waits for all. */
     private NavigableSet<Address> dependencies(Resource resource) {
-        Optional<Address> host = SettingKind.of(resource.address())
-                .map(_ -> SettingSpec.of(resource.spec()).hostAddress())
+        Optional<Address> host = SettingKinds.of(resource.address())
+                .map(_ -> SettingControls.of(resource.spec()).hostAddress())
                 .filter(own -> instances.values().stream()
                         .anyMatch(byHost ->
                                 byHost.size() > 1 && resource.address().equals(byHost.get(own))));
@@ -152,14 +159,22 @@ public final class HostSettings {
         return result;
     }
 
-    private Directives directives() {
+    private Directives directives(List<Resource> settings) {
         Directives declared = topology.directives();
         NavigableMap<Address, Lifecycle> lifecycles = new TreeMap<>();
-        declared.lifecycles().forEach((block, lifecycle) -> {
+        Set<Address> createOnly = settings.stream()
+                .filter(setting -> setting.spec().get(FileSetting.CREATE_ONLY).equals(Values.bool(true)))
+                .map(Resource::address)
+                .collect(Collectors.toSet());
+        Map<Address, Lifecycle> byBlock = new TreeMap<>(declared.lifecycles());
+        createOnly.forEach(block -> byBlock.putIfAbsent(block, Lifecycle.NONE));
+        byBlock.forEach((block, lifecycle) -> {
             Lifecycle expanded = new Lifecycle(
                     lifecycle.preventDestroy(),
                     lifecycle.ignoresAll(),
-                    SettingKind.of(block).isPresent() ? ignoredPaths(lifecycle) : lifecycle.ignoredPaths(),
+                    SettingKinds.of(block).isPresent()
+                            ? ignoredPaths(lifecycle, createOnly.contains(block))
+                            : lifecycle.ignoredPaths(),
                     lifecycle.createBeforeDestroy(),
                     lifecycle.triggers().stream()
                             .flatMap(trigger -> resourcesOf(trigger.address())
@@ -174,10 +189,11 @@ public final class HostSettings {
     }
 
     /** A file has one content, whichever field gives it and whichever path the plan compares. */
-    private static List<List<String>> ignoredPaths(Lifecycle lifecycle) {
-        Stream<String> implied = lifecycle.ignores(SettingKind.CONTENT) || lifecycle.ignores(SettingKind.CONTENT_BASE64)
-                ? Stream.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, ObservedSetting.CONTENT_AT_NEW_PATH)
-                : Stream.empty();
+    private static List<List<String>> ignoredPaths(Lifecycle lifecycle, boolean createOnly) {
+        Stream<String> implied =
+                createOnly || lifecycle.ignores(SettingKind.CONTENT) || lifecycle.ignores(SettingKind.CONTENT_BASE64)
+                        ? Stream.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, FileSetting.CONTENT_AT_NEW_PATH)
+                        : Stream.empty();
         return Stream.concat(lifecycle.ignoredPaths().stream(), implied.map(field -> List.of("." + field)))
                 .distinct()
                 .toList();

@@ -7,6 +7,9 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.SettingChange.Warning;
+import io.skep.provision.setting.core.SettingIntent.Phase;
+import io.skep.provision.setting.core.SettingKind;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,6 +24,11 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
 
     static final String OUTPUT = "ignored";
 
+    static final Warning UNRECORDED = new Warning(
+            "Ignored content is not recorded yet",
+            "the state does not say that its content is ignored, so removing the block now would discard that content.",
+            "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it too.");
+
     static KeptFields of(ReadContext context, RefreshTarget target) {
         IgnoredParts ignored = context.cache().get(IgnoredParts.class).orElse(IgnoredParts.UNKNOWN);
         return new KeptFields(
@@ -30,8 +38,11 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
     }
 
     /** A refresh-only plan has no desired specs, like a destroy, but removes nothing. */
-    boolean isRefreshOnly(RefreshTarget target) {
-        return target.desired().isEmpty() && declared && !removed;
+    Phase phase(RefreshTarget target) {
+        if (removed) {
+            return Phase.LEAVING;
+        }
+        return target.desired().isEmpty() && declared ? Phase.REFRESH_ONLY : Phase.PLAN;
     }
 
     static List<String> in(Entries outputs) {
@@ -43,12 +54,12 @@ record KeptFields(List<String> names, boolean declared, boolean removed) {
         return names.isEmpty() && in(stored).isEmpty() ? outputs : outputs.with(OUTPUT, Values.texts(names));
     }
 
-    /** Spells out {@code all} for the scripts. */
+    /** Spells out {@code all} for the kinds. */
     static List<String> expand(SettingKind kind, List<String> names) {
         return names.contains(IgnoredParts.ALL)
                 ? Stream.concat(
                                 Stream.of(SettingKind.IN_EFFECT, "repository"),
-                                kind.schema().attributes().stream().map(Attribute::name))
+                                kind.blockSchema().attributes().stream().map(Attribute::name))
                         .toList()
                 : names;
     }

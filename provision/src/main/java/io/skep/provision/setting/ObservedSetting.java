@@ -1,279 +1,183 @@
 package io.skep.provision.setting;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.SettingReadings.Question;
 import io.skep.provision.setting.SettingReadings.Reading;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Base64;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingChange.Warning;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent.Phase;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.SettingScript.Query;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.BinaryOperator;
 
-/**
- * Turns a host's answers into the observed values of one setting. A field that cannot be read keeps its stored value. One that the
- * host spells differently, such as a mode, keeps the stored or configured spelling while that still describes the host.
- */
+/** Reads one setting for a refresh: its kind sets the fields, and this class adds what all kinds share. */
 final class ObservedSetting {
 
     /** The observed value that holds further differences for the plan, each as a list of before and after. */
     static final String CHANGES = "changes";
 
-    /** The difference of a mount that holds containerd's data, but does not hold back its start. */
-    static final String CONTAINERD_WAITS = "containerd_waits";
-
-    static final String CONTENT_AT_NEW_PATH = "content_at_new_path";
-
-    private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
-
-    private final SettingKind kind;
+    private final ReadContext context;
     private final RefreshTarget target;
+    private final Address host;
+    private final Question question;
+    private final SettingKind kind;
     private final KeptFields kept;
-    private final List<Reading> readings;
 
-    /** The readings of the same path or name as the first. */
-    private final List<Reading> own;
-
-    private Entries values;
-    private Entries changes = Entries.NONE;
-
-    private ObservedSetting(SettingKind kind, RefreshTarget target, KeptFields kept, List<Reading> readings) {
-        this.kind = kind;
-        this.kept = kept;
+    private ObservedSetting(ReadContext context, RefreshTarget target, Address host) {
+        this.context = context;
         this.target = target;
-        this.readings = readings;
-        this.own = readings.stream()
-                .filter(reading -> subject(reading).equals(subject(readings.getFirst())))
+        this.host = host;
+        this.question = Question.of(context, target);
+        this.kind = question.kind();
+        this.kept = KeptFields.of(context, target);
+    }
+
+    static Observed read(ReadContext context, RefreshTarget target, Address host)
+            throws RemoteException, InterruptedException {
+        return new ObservedSetting(context, target, host).read();
+    }
+
+    private Observed read() throws RemoteException, InterruptedException {
+        List<String> claims = question.intent().dropped();
+        Setting first = kind.read(target.address(), target.spec());
+        Map<String, Address> heirs = target.desired().isEmpty() && !claims.isEmpty() ? heirs() : Map.of();
+        List<String> dropped = claims.stream()
+                .filter(claim -> !heirs.containsKey(first.record(claim)))
                 .toList();
-        SortedMap<String, Value> known = new TreeMap<>(target.spec().entries());
-        known.values().removeIf(value -> !OpaqueValues.origins(List.of(value)).isEmpty());
-        this.values = new Entries(known);
+        if (dropped.isEmpty() && !claims.isEmpty()) {
+            // The plan announces no removal if other blocks have taken over everything.
+            return new Observed.Foreign(Objects.requireNonNull(heirs.get(first.record(claims.getFirst())))
+                            .block() + " manages it now");
+        }
+        Optional<Query> query = question.query();
+        if (query.isPresent()) {
+            return observe(SettingReadings.of(context).read(context, query.get(), host), dropped);
+        }
+        return target.stored().isEmpty()
+                ? new Observed.Absent()
+                : present(observation(new SettingFacts(0, Map.of(), List.of())), List.of());
     }
 
-    static Observed of(SettingKind kind, RefreshTarget target, KeptFields kept, List<Reading> readings) {
-        return new ObservedSetting(kind, target, kept, readings).observed();
+    /** Returns the other blocks on the host by their records. */
+    private Map<String, Address> heirs() {
+        Map<String, Address> heirs = new HashMap<>();
+        SettingReadings.onHost(context, host)
+                .forEach(other -> other.desired()
+                        .ifPresent(spec -> SettingType.records(other.address(), spec)
+                                .forEach(record -> heirs.merge(
+                                        record, other.address(), BinaryOperator.minBy(Comparator.naturalOrder())))));
+        return heirs;
     }
 
-    private Observed observed() {
-        boolean nothingToRead = readings.isEmpty() && target.stored().isPresent();
-        // After an interrupted update, only the outputs still name what the stored spec has dropped.
-        List<String> stored =
-                target.stored().map(spec -> SettingSpec.of(spec).claims(kind)).orElse(List.of());
-        SortedSet<String> claims = new TreeSet<>(SettingType.claimsIn(target.outputs()));
-        boolean owesRemoval = !stored.containsAll(claims);
-        claims.addAll(stored);
-        if (!has("exists") && !nothingToRead && !owesRemoval) {
-            return new Observed.Absent(has("managed") && target.stored().isPresent() ? "skep's record of it" : "");
+    private SettingObservation observation(SettingFacts facts) {
+        return new SettingObservation(kind, target, question.specs(), facts, question.intent());
+    }
+
+    private Observed observe(SettingFacts facts, List<String> dropped) {
+        Setting setting = kind.read(target.address(), question.specs().getFirst());
+        SettingObservation seen = observation(facts);
+        boolean exists = (facts.isSimulated() ? setting.simulated() : setting).observe(seen);
+        Optional<SettingChange> removal = target.stored()
+                .filter(question.specs()::contains)
+                .map(spec -> SettingChange.decide(
+                        kind,
+                        target.address(),
+                        spec,
+                        true,
+                        facts,
+                        question.intent().withClaims(dropped, List.of())));
+        boolean loses = removal.filter(SettingChange::losesContent).isPresent();
+        publish(facts, seen, loses);
+        boolean owesRemoval = target.stored().isPresent()
+                && !kind.read(target.address(), target.spec())
+                        .claims()
+                        .containsAll(question.intent().dropped());
+        if (!exists && !owesRemoval) {
+            return new Observed.Absent(
+                    target.stored().isPresent() && isRecorded(facts, setting) ? "skep's record of it" : "");
         }
-        if (!readings.isEmpty()) {
-            readFields();
+        if (kept.removed() && loses) {
+            seen.hideStoredContent();
         }
-        if (KeptFields.hasContent(kept.names()) || (kept.removed() && has("loses"))) {
-            hideStoredContent();
+        if (facts.has("due")) {
+            seen.change("restart_due", Values.bool(true), Values.bool(false));
         }
-        if (target.desired().isEmpty() && !kept.isRefreshOnly(target)) {
+        return present(seen, removal.map(SettingChange::effects).orElse(List.of()));
+    }
+
+    /** A removal that is still on trial may yet be undone. */
+    private boolean isRecorded(SettingFacts facts, Setting setting) {
+        return facts.all("trial", "subject")
+                        .contains(kind.keyword() + " " + SettingScript.id(target.address(), setting))
+                || question.intent().dropped().stream()
+                        .map(claim -> facts.record(setting.record(claim)))
+                        .anyMatch(record -> record.exists() || record.isOwnedBy(context.ownership()));
+    }
+
+    private void publish(SettingFacts facts, SettingObservation seen, boolean loses) {
+        List<Warning> warnings = new ArrayList<>(seen.warnings());
+        if (seen.hasUnrecordedSharing()
+                && target.stored().isPresent()
+                && !KeptFields.hasContent(KeptFields.in(target.outputs()))) {
+            warnings.add(KeptFields.UNRECORDED);
+        }
+        Optional<Entries> desired = target.desired().filter(question.specs()::contains);
+        List<String> arriving = desired.map(spec -> arriving(kind.read(target.address(), spec), facts))
+                .orElse(List.of());
+        SettingReadings readings = SettingReadings.of(context);
+        readings.all()
+                .put(
+                        target.address(),
+                        new Reading(facts, question.intent().withClaims(List.of(), arriving), loses, warnings));
+        desired.ifPresent(_ -> readings.desired().put(target.address(), facts));
+    }
+
+    private List<String> arriving(Setting setting, SettingFacts facts) {
+        return setting.claims().stream()
+                .filter(claim -> facts.record(setting.record(claim)).isAnonymous()
+                        && !question.intent().dropped().contains(claim))
+                .filter(claim -> SettingReadings.onHost(context, host)
+                        .flatMap(other ->
+                                other.stored().stream().flatMap(spec -> SettingType.records(other.address(), spec)))
+                        .noneMatch(setting.record(claim)::equals))
+                .toList();
+    }
+
+    private Observed present(SettingObservation seen, List<String> removal) {
+        if (KeptFields.hasContent(kept.names())) {
+            seen.hideStoredContent();
+        }
+        if (target.stored().isEmpty()) {
+            seen.willBe("managed");
+        }
+        Entries values = seen.changes().entries().isEmpty()
+                ? seen.values()
+                : seen.values().with(CHANGES, seen.changes());
+        if (target.desired().isEmpty() && question.intent().phase() != Phase.REFRESH_ONLY) {
             values = values.with(
-                    "on_removal",
-                    all("removal").isEmpty() ? Value.NOTHING : Values.text(String.join("; ", all("removal"))));
-        } else if (target.desired().isPresent()) {
-            if (target.stored().isEmpty()) {
-                change("managed", Values.bool(false), Values.bool(true));
-            }
-            if (has("due")) {
-                change("restart_due", Values.bool(true), Values.bool(false));
-            }
-            if (has("containerd_ignores")) {
-                change(CONTAINERD_WAITS, Values.bool(false), Values.bool(true));
-            }
-            showFileAtNewPath();
+                    "on_removal", removal.isEmpty() ? Value.NOTHING : Values.text(String.join("; ", removal)));
         }
         return new Observed.Present(
-                changes.entries().isEmpty() ? values : values.with(CHANGES, changes),
-                KeptFields.record(SettingType.outputs(kind, claims), kept.names(), target.outputs()));
-    }
-
-    private void readFields() {
-        if (kind.reportsEffect()) {
-            values = values.with(
-                    SettingKind.IN_EFFECT, Values.bool(!own.getFirst().answer().has(SettingKind.IN_EFFECT)));
-        }
-        for (String field : List.of("owner", "group")) {
-            first(field)
-                    .ifPresent(name -> set(
-                            field,
-                            Values.text(name.equals("UNKNOWN") ? all(field).getLast() : name),
-                            spec -> all(field).contains(text(spec, field))));
-        }
-        first("mode")
-                .map(mode -> Integer.parseInt(mode, 8))
-                .ifPresent(mode -> set(
-                        "mode",
-                        Values.text("%04o".formatted(mode)),
-                        spec -> text(spec, "mode").replaceFirst("^0+(?=.)", "").equals(Integer.toOctalString(mode))));
-        first("shell").ifPresent(shell -> set("shell", Values.text(shell), _ -> false));
-        Stream.of("uid", "size")
-                .forEach(field ->
-                        first(field).ifPresent(number -> set(field, Value.Numeric.spelled(number), _ -> false)));
-        Stream.of("sudo", "enabled", "running")
-                .forEach(field ->
-                        first(field).ifPresent(flag -> set(field, Values.bool(flag.equals("true")), _ -> false)));
-        Stream.of("names", "groups")
-                .forEach(field ->
-                        set(field, Values.texts(all(field).stream().sorted().toList()), _ -> false));
-        List<String> keys = SettingSpec.keyLines(all("keys"));
-        set(
-                "keys",
-                Values.texts(keys),
-                spec -> SettingSpec.keyLines(SettingSpec.of(spec).keys()).equals(keys));
-        if (!own.getFirst().answer().has("repository")) {
-            values = values.with("repository", Value.NOTHING);
-        }
-        if (kind == SettingKind.SYSCTL) {
-            readParameters();
-        }
-        own.stream()
-                .filter(reading -> Stream.of("same", "content", "other").anyMatch(reading.answer()::has))
-                .findFirst()
-                .ifPresent(reading -> Stream.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64)
-                        .forEach(field -> {
-                            set(
-                                    field,
-                                    content(reading, field),
-                                    spec -> bytes(reading)
-                                            .filter(bytes -> Arrays.equals(
-                                                    bytes,
-                                                    SettingSpec.of(Entries.NONE.with(field, spec.get(field)))
-                                                            .bytes()
-                                                            .orElse(null)))
-                                            .isPresent());
-                            values = values.with(field, hide(values.get(field)));
-                        }));
-    }
-
-    /** Release 0.3.0 copied ignored content into the state, so only what the topology has is safe to show. */
-    private void hideStoredContent() {
-        for (String field : List.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64)) {
-            if (values.get(field) instanceof Value.Text content
-                    && !content.text().isEmpty()
-                    && !content.equals(target.desired().orElse(Entries.NONE).get(field))) {
-                values = values.with(field, new Value.Secret(content, OBSERVED));
-            }
-        }
-    }
-
-    private void readParameters() {
-        SortedMap<String, String> parameters = new TreeMap<>();
-        all("values").stream()
-                .map(entry -> entry.split("=", 2))
-                .forEach(pair -> parameters.put(pair[0], SettingSpec.parameter(pair[1])));
-        parameters.replaceAll((key, value) -> specs().flatMap(
-                        spec -> Stream.ofNullable(SettingSpec.of(spec).values().get(key)))
-                .filter(spelling -> SettingSpec.parameter(spelling).equals(value))
-                .findFirst()
-                .orElse(value));
-        values = values.with("values", Values.textEntries(parameters));
-    }
-
-    /** A replacement compares the old path, but it also overwrites whatever is at the new one. */
-    private void showFileAtNewPath() {
-        if (kind == SettingKind.FILE
-                && !KeptFields.hasContent(kept.names())
-                && own.size() < readings.size()
-                && readings.getLast().answer().has("exists")) {
-            Reading next = readings.getLast();
-            String field = next.spec().entries().containsKey(SettingKind.CONTENT)
-                    ? SettingKind.CONTENT
-                    : SettingKind.CONTENT_BASE64;
-            if (!next.answer().has("same")) {
-                Value after = OpaqueValues.containsUnknown(next.spec().get(field))
-                        ? Values.text("(known after apply)")
-                        : next.spec().get(field);
-                change(CONTENT_AT_NEW_PATH, hide(content(next, field)), after);
-            }
-        }
-    }
-
-    private static Optional<byte[]> bytes(Reading reading) {
-        return reading.answer().has("same")
-                ? SettingSpec.of(reading.spec()).bytes()
-                : reading.answer().all("content").stream().findFirst().map(Base64.getDecoder()::decode);
-    }
-
-    private static Value content(Reading reading, String field) {
-        return Values.text(bytes(reading)
-                .map(bytes -> {
-                    if (field.equals(SettingKind.CONTENT_BASE64)) {
-                        return Base64.getEncoder().encodeToString(bytes);
-                    }
-                    String text = new String(bytes, StandardCharsets.UTF_8);
-                    return Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))
-                            ? text
-                            : "(" + bytes.length + " bytes that are not UTF-8)";
-                })
-                .orElseGet(() -> "(" + String.join("", reading.answer().all("other")) + ")"));
-    }
-
-    /** The content is sensitive under both of its fields if it is or was under either. */
-    private Value hide(Value content) {
-        return isSensitive() && content instanceof Value.Text ? new Value.Secret(content, OBSERVED) : content;
-    }
-
-    private boolean isSensitive() {
-        return specs().anyMatch(SettingBlock::isSensitive);
-    }
-
-    /** Sets a field if it is managed, in the spelling of the first spec that describes the host. */
-    private void set(String field, Value observed, Predicate<Entries> describesHost) {
-        List<Entries> managing =
-                specs().filter(spec -> spec.entries().containsKey(field)).toList();
-        if (!managing.isEmpty()) {
-            values = values.with(
-                    field,
-                    managing.stream()
-                            .filter(spec -> !OpaqueValues.containsUnknown(spec.get(field)) && describesHost.test(spec))
-                            .findFirst()
-                            .map(spec -> Values.revealed(spec.get(field)))
-                            .orElse(observed));
-        }
-    }
-
-    private void change(String name, Value before, Value after) {
-        changes = changes.with(name, new Value.Items(List.of(before, after)));
-    }
-
-    private Stream<Entries> specs() {
-        return Stream.concat(target.stored().stream(), target.desired().stream());
-    }
-
-    private Optional<String> subject(Reading reading) {
-        return SettingSpec.of(reading.spec()).subject(kind);
-    }
-
-    private static String text(Entries spec, String field) {
-        return spec.get(field) instanceof Value.Text(String text) ? text : "";
-    }
-
-    private boolean has(String name) {
-        return own.stream().anyMatch(reading -> reading.answer().has(name));
-    }
-
-    private Optional<String> first(String name) {
-        return all(name).stream().findFirst();
-    }
-
-    private List<String> all(String name) {
-        return own.stream()
-                .flatMap(reading -> reading.answer().all(name).stream())
-                .distinct()
-                .toList();
+                values,
+                KeptFields.record(
+                        SettingType.outputs(kind, question.intent().dropped()), kept.names(), target.outputs()));
     }
 }

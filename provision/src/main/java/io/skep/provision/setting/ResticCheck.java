@@ -2,6 +2,7 @@ package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule.SurveyScope;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -14,7 +15,11 @@ import io.skep.provision.bundle.Architecture;
 import io.skep.provision.facts.TopologyFacts;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.ResticSurvey.Format;
-import io.skep.provision.setting.SettingCall.Answer;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.kind.PackageSetting;
+import io.skep.provision.setting.kind.ResticSetting;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,25 +75,27 @@ public final class ResticCheck implements PlanCheck {
             Map<Finding, List<String>> findings) {
 
         void setting(Address setting) {
-            SettingSpec spec = SettingSpec.of(spec(setting));
-            Address host = spec.hostAddress();
-            Optional<Answer> answer = context.survey(SettingReadings.class)
+            Setting spec = SettingKinds.read(setting, spec(setting));
+            Address host = OnHostType.hostOf(setting, spec(setting));
+            Optional<SettingFacts> answer = context.survey(SettingReadings.class)
                     .map(readings -> readings.desired().get(setting))
                     .filter(_ -> !(context.change(host) instanceof Change.Replace));
-            HostRestic restic = HostRestic.of(setting, spec, spec(host), answer);
+            HostRestic restic = HostRestic.of(spec, spec(host), answer);
             boolean isMissing = restic.version().equals(HostRestic.NONE);
-            List<SettingSpec> others = isMissing || restic.isOld() ? otherChanges(host) : List.of();
+            List<Setting> others = isMissing || restic.isOld() ? otherChanges(host) : List.of();
             boolean certain = restic.reported()
                     && others.isEmpty()
                     && context.desiredAddresses(HookType.KIND).stream().noneMatch(this::changes);
             hosts.put(host, new Expected(restic, certain, changes(setting)));
             if (!changes(setting)) {
                 return;
-            } else if (setting.is(Kinds.RESTIC)) {
-                archive(setting, spec, answer);
+            } else if (spec instanceof ResticSetting archive) {
+                archive(setting, host, archive, answer);
             } else if (isMissing
                     && others.stream()
-                            .flatMap(other -> other.names().stream())
+                            .flatMap(other -> other instanceof PackageSetting packages
+                                    ? packages.names().stream()
+                                    : Stream.empty())
                             .noneMatch(name -> name.matches(".*(epel|spal|restic).*"))) {
                 add(
                         host,
@@ -104,9 +111,9 @@ public final class ResticCheck implements PlanCheck {
             }
         }
 
-        private void archive(Address setting, SettingSpec spec, Optional<Answer> answer) {
-            ResticSurvey.Content content = survey.archives().get(spec.archiveFile());
-            if (content == null || answer.filter(said -> said.has("version")).isPresent()) {
+        private void archive(Address setting, Address host, ResticSetting spec, Optional<SettingFacts> answer) {
+            ResticSurvey.Content content = survey.archives().get(spec.file());
+            if (content == null || answer.flatMap(spec::version).isPresent()) {
                 return;
             }
             Optional<String> mismatch = answer.stream()
@@ -120,12 +127,12 @@ public final class ResticCheck implements PlanCheck {
             content.problem()
                     .or(() -> mismatch)
                     .ifPresent(problem -> add(
-                            spec.hostAddress(),
+                            host,
                             new Finding(
                                     true,
                                     "restic archive cannot be used",
                                     setting.block() + " cannot install "
-                                            + spec.archiveFile().location() + " on ",
+                                            + spec.file().location() + " on ",
                                     ": " + problem + ".",
                                     mismatch.isPresent()
                                             ? "Write one restic block for each architecture, and select its hosts with \"hosts\"."
@@ -180,17 +187,21 @@ public final class ResticCheck implements PlanCheck {
         }
 
         /** Returns the changing settings of a host that may add a repository, or install restic themselves. */
-        private List<SettingSpec> otherChanges(Address host) {
-            return Stream.of(SettingKind.PACKAGE, SettingKind.FILE, SettingKind.UNIT, SettingKind.COMMAND)
-                    .flatMap(kind -> context.desiredAddresses(kind.keyword()).stream())
-                    .filter(other -> SettingCall.programOf(other).isEmpty() && changes(other))
-                    .map(other -> SettingSpec.of(spec(other)))
-                    .filter(other -> other.hostAddress().equals(host))
+        private List<Setting> otherChanges(Address host) {
+            return Stream.of(Kinds.PACKAGE, Kinds.FILE, Kinds.DOWNLOAD, Kinds.LINK, "line", "unit", "command")
+                    .flatMap(kind -> context.desiredAddresses(kind).stream())
+                    .filter(other ->
+                            PackageSetting.programOf(other.block().toString()).isEmpty() && changes(other))
+                    .filter(other -> OnHostType.hostOf(other, spec(other)).equals(host))
+                    .map(other -> SettingKinds.read(other, spec(other)))
                     .toList();
         }
 
         private boolean changes(Address address) {
-            return SettingType.changesHost(context.change(address));
+            Change change = context.change(address);
+            return SettingKinds.of(address).isPresent()
+                    ? SettingType.changesHost(change)
+                    : !(change instanceof Change.NoOp || change instanceof Change.Forget);
         }
 
         private Entries spec(Address address) {

@@ -5,6 +5,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SelectedHosts.Candidate;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.kind.PackageSetting;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -12,7 +14,6 @@ import java.util.stream.Stream;
 /** Decides which hosts get restic from which block: one that lists them, else one without {@code hosts}, else the package. */
 final class ResticSettings {
 
-    static final String PATH = "/usr/local/bin/restic";
     static final String ADVICE =
             "Give restic as an archive, with the block restic \"release\" { archive { url = \"...\""
                     + "  sha256 = \"...\" } } and a file from https://github.com/restic/restic/releases.";
@@ -21,7 +22,9 @@ final class ResticSettings {
 
     /** Returns whether this is the package that backups imply, or the user's block in its place. */
     static boolean isPackage(Address setting) {
-        return SettingCall.programOf(setting).filter("restic"::equals).isPresent();
+        return PackageSetting.programOf(setting.block().toString())
+                .filter("restic"::equals)
+                .isPresent();
     }
 
     static boolean installsRestic(Address setting) {
@@ -30,7 +33,7 @@ final class ResticSettings {
 
     /** Returns the hosts of a setting that {@link #installsRestic}. */
     static List<Candidate> select(Resource setting, SelectedHosts hosts, SortedMap<Address, Resource> resources) {
-        SettingSpec spec = SettingSpec.of(setting.spec());
+        SettingControls spec = SettingControls.of(setting.spec());
         boolean isArchive = setting.address().is(Kinds.RESTIC);
         if (isArchive && spec.hosts().isPresent()) {
             return hosts.matching(spec.hosts().get());
@@ -43,7 +46,8 @@ final class ResticSettings {
                                         .toString()))
                 .toList();
         List<String> taken = of(Kinds.RESTIC, resources)
-                .flatMap(other -> SettingSpec.of(other.spec()).hosts().orElse(isArchive ? List.of() : needing).stream())
+                .flatMap(other ->
+                        SettingControls.of(other.spec()).hosts().orElse(isArchive ? List.of() : needing).stream())
                 .toList();
         return (isArchive
                         ? hosts.matching(needing)

@@ -15,7 +15,10 @@ import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.bundle.ResticArchive;
 import io.skep.provision.engine.installer.InstallerFile;
 import io.skep.provision.resource.OnHostType;
-import io.skep.provision.setting.SettingCall.Answer;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.kind.ResticSetting;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,19 +61,21 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         List<Address> withRestic = new ArrayList<>();
         boolean anyOld = false;
         for (Map.Entry<Address, Entries> setting : settings.entrySet()) {
-            SettingSpec spec = SettingSpec.of(setting.getValue());
-            Entries host = hosts.getOrDefault(spec.hostAddress(), Entries.NONE);
-            Optional<Answer> answer =
+            Setting spec = SettingKinds.read(setting.getKey(), setting.getValue());
+            Address address = OnHostType.hostOf(setting.getKey(), setting.getValue());
+            Entries host = hosts.getOrDefault(address, Entries.NONE);
+            Optional<SettingFacts> answer =
                     Optional.ofNullable(SettingReadings.of(context).desired().get(setting.getKey()));
             // The plan may yet replace the host, so its image counts too.
-            anyOld |= HostRestic.of(setting.getKey(), spec, host, answer).isOld()
-                    || HostRestic.of(setting.getKey(), spec, host, Optional.empty())
-                            .isOld();
-            if (answer.filter(said -> said.has("version")).isPresent()) {
-                withRestic.add(spec.hostAddress());
-            } else if (setting.getKey().is(Kinds.RESTIC)
+            anyOld |= HostRestic.of(spec, host, answer).isOld()
+                    || HostRestic.of(spec, host, Optional.empty()).isOld();
+            if (answer.flatMap(said ->
+                            spec instanceof ResticSetting archive ? archive.version(said) : said.first("version"))
+                    .isPresent()) {
+                withRestic.add(address);
+            } else if (spec instanceof ResticSetting archive
                     && !OpaqueValues.containsUnknown(setting.getValue().get("archive"))) {
-                survey.examine(context, spec.archiveFile(), host);
+                survey.examine(context, archive.file(), host);
             }
         }
         if (anyOld) {

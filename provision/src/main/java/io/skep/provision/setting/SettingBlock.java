@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Schema;
@@ -13,6 +14,12 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.kind.CommandSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +30,7 @@ import java.util.SortedMap;
 public final class SettingBlock implements BlockType {
 
     private static final Set<String> MAY_BE_SENSITIVE =
-            Set.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, SettingKind.ENVIRONMENT);
+            Set.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, CommandSetting.ENVIRONMENT);
 
     private final SettingKind kind;
 
@@ -43,7 +50,7 @@ public final class SettingBlock implements BlockType {
 
     @Override
     public Schema schema() {
-        return kind.schema();
+        return kind.blockSchema();
     }
 
     @Override
@@ -77,46 +84,38 @@ public final class SettingBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock block) {
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
-            if (!MAY_BE_SENSITIVE.contains(field) && isSensitive(value)) {
+            if (!MAY_BE_SENSITIVE.contains(field) && SettingObservation.isSensitive(value)) {
                 block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
             }
         });
         if (block.diagnostics().hasErrors()) {
             return List.of(resource(block, spec));
         }
-        if ((kind == SettingKind.USER || kind == SettingKind.UNIT)
-                && !spec.entries().containsKey("name")) {
+        if (kind.has(Trait.NAMED) && !spec.entries().containsKey("name")) {
             spec = spec.with("name", Values.text(defaultName(block.address())));
         }
-        SettingSpec fields = SettingSpec.of(spec);
-        if (!fields.keys().isEmpty() && !OpaqueValues.containsUnknown(spec.get("keys"))) {
-            spec = spec.with("keys", Values.texts(SettingSpec.keyLines(fields.keys())));
-        }
-        SortedMap<String, String> problems = SettingProblems.of(kind, spec);
-        if (OpaqueValues.containsUnknown(spec.get(SettingKind.HOSTS))) {
+        spec = kind.normalize(spec);
+        SettingControls fields = SettingControls.of(spec);
+        SettingProblems found = kind.problems(block.address(), spec);
+        SortedMap<String, String> problems = found.errors();
+        if (OpaqueValues.containsUnknown(spec.get(SettingControls.HOSTS))) {
             problems.put(
-                    SettingKind.HOSTS,
+                    SettingControls.HOSTS,
                     "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.");
         }
         fields.hosts().orElse(List.of()).stream()
                 .filter(selector -> !SelectedHosts.isSelector(selector))
                 .forEach(
                         selector -> problems.put(
-                                SettingKind.HOSTS,
+                                SettingControls.HOSTS,
                                 ValuePrinter.quote(selector)
                                         + " selects no hosts. Write \"host.NAME\", \"module.NAME\", \"role=manager\", \"role=worker\" or \"label=KEY=VALUE\"."));
         problems.forEach(
                 (field, problem) -> block.diagnostics().error("Invalid " + name(), problem, range(block, field)));
-        return List.of(
-                resource(block, kind.reportsEffect() ? spec.with(SettingKind.IN_EFFECT, Values.bool(true)) : spec));
-    }
-
-    /** Also finds a secret that is an input of a value that is not known yet. */
-    static boolean isSensitive(Value value) {
-        return OpaqueValues.containsSecret(value)
-                || OpaqueValues.leaves(value)
-                        .anyMatch(leaf -> leaf instanceof Value.Later later
-                                && isSensitive(later.source().captured()));
+        found.warnings()
+                .forEach((field, problem) -> block.diagnostics()
+                        .add(Diagnostic.warning("Content is unlikely to work", problem, range(block, field))));
+        return List.of(resource(block, spec));
     }
 
     private static Resource resource(EvaluatedBlock block, Entries spec) {

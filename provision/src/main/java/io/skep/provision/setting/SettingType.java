@@ -1,12 +1,12 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.remote.Command;
@@ -20,16 +20,20 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.resource.OnHostType;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.kind.SettingKinds;
+import io.skep.provision.setting.kind.UnitSetting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The resource type of one kind of setting on one host. */
@@ -44,7 +48,7 @@ public final class SettingType extends OnHostType implements Diffing {
 
     public SettingType(SettingKind kind) {
         this.kind = kind;
-        this.schema = kind.schema();
+        this.schema = kind.blockSchema();
     }
 
     /** Returns the configured host, because the stored one has no address any more once it is moved. */
@@ -58,24 +62,39 @@ public final class SettingType extends OnHostType implements Diffing {
 
     /** Only the kinds with several items can drop one in an update. */
     static Entries outputs(SettingKind kind, Collection<String> claims) {
-        return kind == SettingKind.PACKAGE || kind == SettingKind.SYSCTL
+        return kind.has(Trait.SEVERAL)
                 ? Entries.NONE.with(
                         "claims", Values.texts(claims.stream().sorted().toList()))
                 : Entries.NONE;
     }
 
-    /** Returns whether a change may alter the running host, and not only the state or the order of the next boot. */
+    /** Returns the records that a setting has or takes over on its host. */
+    static Stream<String> records(Address address, Entries spec) {
+        Setting setting = SettingKinds.read(address, spec);
+        return Stream.concat(setting.claims().stream().map(setting::record), setting.inherits().stream());
+    }
+
+    /** Returns whether a change may alter the running host, and not only the state, a record or the next boot. */
     static boolean changesHost(Change change) {
         return switch (change) {
             case Change.Update update ->
                 update.differences().isEmpty()
-                        || !update.differences().stream()
-                                .map(Difference::path)
-                                .allMatch(path -> SettingSpec.CONTROLS.contains(path)
-                                        || path.equals(ObservedSetting.CONTAINERD_WAITS));
+                        || changesHost(SettingKinds.of(change.address()).orElseThrow(), update.differences());
             case Change.Create _, Change.Replace _, Change.Delete _ -> true;
             case Change.NoOp _, Change.Forget _ -> false;
         };
+    }
+
+    private static boolean changesHost(SettingKind kind, List<Difference> differences) {
+        return differences.stream()
+                .map(Difference::path)
+                .anyMatch(path -> !SettingControls.NAMES.contains(path)
+                        && !kind.controls().contains(path)
+                        && !isQuiet(kind, path));
+    }
+
+    private static boolean isQuiet(SettingKind kind, String path) {
+        return path.equals(SettingObservation.RECORDED) || kind.quiet().contains(path);
     }
 
     @Override
@@ -85,12 +104,7 @@ public final class SettingType extends OnHostType implements Diffing {
 
     @Override
     public Heading heading() {
-        String plural = switch (kind) {
-            case DIRECTORY -> "directories";
-            case PACKAGE, RESTIC, SYSCTL, SWAP -> kind() + " settings";
-            case USER, MOUNT, FILE, UNIT, COMMAND -> kind() + "s";
-        };
-        return new Heading(45, "Host settings", plural);
+        return new Heading(45, "Host settings", kind.plural());
     }
 
     @Override
@@ -111,29 +125,7 @@ public final class SettingType extends OnHostType implements Diffing {
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
-        Optional<Address> successor =
-                target.desired().isPresent() ? Optional.empty() : successor(context, target, host);
-        return successor.isPresent()
-                ? new Observed.Foreign(successor.get().block() + " manages it now")
-                : ObservedSetting.of(
-                        kind,
-                        target,
-                        KeptFields.of(context, target),
-                        SettingReadings.of(context).read(context, target, host));
-    }
-
-    /** Finds the block that has taken over all that a removed one managed, so that the plan announces no removal. */
-    private Optional<Address> successor(ReadContext context, RefreshTarget target, Address host) {
-        List<String> claims = new ArrayList<>(SettingSpec.of(target.spec()).claims(kind));
-        claims.addAll(claimsIn(target.outputs()));
-        return context.cache().get(RefreshTarget.Lookup.class).stream()
-                .flatMap(lookup -> lookup.dependentsOf(host, address -> address.is(kind())))
-                .filter(other -> !claims.isEmpty() && host(other).equals(host))
-                .filter(other -> other.desired()
-                        .filter(spec -> SettingSpec.of(spec).claims(kind).containsAll(claims))
-                        .isPresent())
-                .map(RefreshTarget::address)
-                .findFirst();
+        return ObservedSetting.read(context, target, host);
     }
 
     @Override
@@ -155,15 +147,17 @@ public final class SettingType extends OnHostType implements Diffing {
                 all.add(new Difference(name, values.getFirst(), values.getLast(), false));
             });
         }
+        if (changesHost(kind, all)) {
+            all.removeIf(difference -> difference.path().equals(SettingObservation.RECORDED));
+        }
         return all;
     }
 
-    /** What a command depends on may well be what its check examines. */
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependency) {
-        return kind == SettingKind.COMMAND
-                        && SettingKind.of(dependency.address()).isPresent()
+        return SettingKinds.of(dependency.address()).isPresent()
                         && changesHost(dependency)
+                        && kind.reader().apply(desired).isCheckedAgain()
                 ? List.of(new Difference(
                         SettingKind.IN_EFFECT,
                         Values.bool(true),
@@ -180,148 +174,58 @@ public final class SettingType extends OnHostType implements Diffing {
 
     @Override
     protected ChangeSetting remove(Address address, Entries spec) {
-        // The host's record has all that is needed, and the source of a secret may be gone.
-        Entries identity = spec.with(SettingKind.CONTENT, Value.NOTHING)
-                .with(SettingKind.CONTENT_BASE64, Value.NOTHING)
-                .with(ObservedSetting.CHANGES, Value.NOTHING);
-        return new ChangeSetting(address, identity, true, List.of(), List.of(), false);
+        return new ChangeSetting(address, spec, true, List.of(), List.of(), false);
     }
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return complete(configure(create.address(), create.after()), context);
+        return new SettingSteps(kind, context).configuration(create.address(), create.after());
     }
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
+        SettingSteps steps = new SettingSteps(kind, context);
         if (changesHost(update) || context.isPending(update.address())) {
-            return complete(configure(update.address(), update.after()), context);
+            return steps.configuration(update.address(), update.after());
         }
         Entries quiet = update.after()
+                .with("reload", Value.NOTHING)
                 .with("restart", Value.NOTHING)
-                .with("reboot", Value.NOTHING)
-                .with(ObservedSetting.CONTAINERD_WAITS, Values.bool(true));
-        return update.differences().stream().map(Difference::path).anyMatch(ObservedSetting.CONTAINERD_WAITS::equals)
-                ? complete(configure(update.address(), quiet), context)
+                .with("reboot", Value.NOTHING);
+        return update.differences().stream().anyMatch(difference -> isQuiet(kind, difference.path()))
+                ? steps.configuration(update.address(), quiet)
                 : List.of();
     }
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return kind == SettingKind.COMMAND || super.deleteSteps(delete, context).isEmpty()
+        return super.deleteSteps(delete, context).isEmpty()
                 ? List.of()
-                : complete(remove(delete.address(), delete.before()), context);
+                : new SettingSteps(kind, context).removal(delete.address(), delete.before());
     }
 
-    /** Adds what a step needs to know about the rest of the plan. */
-    private List<Step> complete(ChangeSetting step, PlanContext context) {
-        Address address = step.address();
-        Address host = step.target();
-        SettingSpec spec = SettingSpec.of(step.spec());
-        SortedSet<String> dropped = new TreeSet<>(
-                context.observed(address) instanceof Observed.Present present
-                        ? claimsIn(present.outputs())
-                        : List.of());
-        if (step.remove()) {
-            dropped.addAll(spec.claims(kind));
-        } else {
-            dropped.removeAll(spec.claims(kind));
-        }
-        if (!dropped.isEmpty()) {
-            // Another block on the host may take over, as when one is renamed.
-            context.desiredAddresses(kind()).stream()
-                    .filter(other -> !other.equals(address))
-                    .flatMap(other -> context.spec(other).stream())
-                    .filter(other -> other.get(Kinds.HOST).equals(step.spec().get(Kinds.HOST)))
-                    .forEach(other -> dropped.removeAll(SettingSpec.of(other).claims(kind)));
-        }
-        if (step.remove() && dropped.isEmpty()) {
-            return List.of();
-        }
-        boolean hasEngine = context.desiredAddresses(Kinds.ENGINE).contains(host.engine());
-        boolean reboots = spec.reboot() && context.desiredAddresses(Kinds.HOST).contains(host);
-        List<String> markers = reboots
-                ? List.of(RestartForSettings.REBOOT)
-                : spec.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();
-        Entries values =
-                step.remove() ? forRemoval(address, step.spec(), context) : withKept(address, step.spec(), context);
-        Step change = new ChangeSetting(
-                address, values, step.remove(), List.copyOf(dropped), markers, isInUse(context, host));
-        if (step.remove() && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
-            // The steps of a new engine know only the blocks that remain.
-            return List.of(change, new RestartForSettings(address, host, Entries.NONE, true));
-        }
-        return reboots && !hasEngine
-                ? List.of(change, new RestartForSettings(address, host, Entries.NONE, false))
-                : List.of(change);
-    }
-
-    /**
-     * Adds the ignored fields, with a parameter as {@code values.KEY}. A create sets all but the content of a file that it finds,
-     * such as one on the data disk of a replaced host.
-     */
-    private Entries withKept(Address address, Entries spec, PlanContext context) {
-        List<String> ignored = IgnoreChanges.fields(context.lifecycle(address));
-        List<String> kept = KeptFields.expand(kind, ignored).stream()
-                .filter(field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
-                .toList();
-        return KeptFields.record(
-                kept.isEmpty() ? spec : spec.with(SettingKind.KEPT, Values.texts(kept)), ignored, Entries.NONE);
-    }
-
-    /** Adds the ignored fields, and whether the removal loses content. Without a reading, it may. */
-    private Entries forRemoval(Address address, Entries spec, PlanContext context) {
-        List<String> ignored = Stream.concat(
-                        IgnoreChanges.fields(context.lifecycle(address.withoutDeposedSuffix())).stream(),
-                        context.observed(address) instanceof Observed.Present present
-                                ? KeptFields.in(present.outputs()).stream()
-                                : Stream.empty())
-                .distinct()
-                .toList();
-        boolean loses = context.survey(SettingReadings.class)
-                .map(readings -> readings.losesContent().get(address.withoutDeposedSuffix()))
-                .orElse((kind == SettingKind.FILE || kind == SettingKind.UNIT) && !KeptFields.hasContent(ignored));
-        Entries values = loses ? spec.with(ChangeSetting.LOSES_CONTENT, Values.bool(true)) : spec;
-        return ignored.isEmpty()
-                ? values
-                : values.with(SettingKind.KEPT, Values.texts(KeptFields.expand(kind, ignored)));
-    }
-
-    /** Returns false for a host that this plan sets up, where a mistake interrupts nothing. */
-    private static boolean isInUse(PlanContext context, Address host) {
-        boolean isNew =
-                context.change(host) instanceof Change.Create || context.change(host.engine()) instanceof Change.Create;
-        return !(context.change(host) instanceof Change.Replace)
-                && (!isNew || context.observed(host.engine()) instanceof Observed.Present);
-    }
-
-    /** A lab host shares this machine's kernel and network. */
     @Override
     public boolean isCopied(CopyContext copy) {
-        return copy.simulated()
-                || switch (kind) {
-                    case SYSCTL, SWAP, MOUNT, COMMAND -> copy.leaveOut();
-                    case PACKAGE, RESTIC, USER, DIRECTORY, FILE, UNIT -> true;
-                };
+        return copy.simulated() || !kind.has(Trait.NOT_REHEARSED) || copy.leaveOut();
     }
 
     @Override
     public Entries forCopy(Entries spec, CopyContext copy) {
-        if (copy.simulated() || kind != SettingKind.UNIT) {
+        if (copy.simulated() || !kind.equals(UnitSetting.KIND)) {
             return spec;
         }
         copy.note("Units are installed but not started, because they may reach real systems.");
-        return spec.with("enabled", Values.bool(false)).with("running", Values.bool(false));
+        return UnitSetting.turnOff(spec);
     }
 
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
-        return new SimulatedSettings(files).respond(command);
+        return SimulatedSettings.respond(command, files);
     }
 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         // All kinds share the step, and a name is registered once.
-        return kind == SettingKind.FILE ? Map.of("ChangeSetting", ChangeSetting.class) : Map.of();
+        return kind().equals(Kinds.FILE) ? Map.of("ChangeSetting", ChangeSetting.class) : Map.of();
     }
 }

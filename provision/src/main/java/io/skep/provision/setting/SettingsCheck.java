@@ -2,35 +2,54 @@ package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule.SurveyScope;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.resource.OnHostType;
-import io.skep.provision.setting.SettingCall.Answer;
+import io.skep.provision.setting.SettingReadings.Reading;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingChange.Warning;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Refuses a plan in which a setting is certain to fail or two settings conflict, and warns before a device is formatted. */
+/** Refuses a plan in which a setting is certain to fail or two settings conflict, and shows the warnings of each decision. */
 public final class SettingsCheck implements PlanCheck {
 
     /** The users and groups that need no warning on a host that cannot be asked yet. */
     private static final Set<String> USUAL_ACCOUNTS =
             Set.of("root", "daemon", "bin", "adm", "nobody", "nogroup", "users", "www-data", "docker");
 
-    private record Setting(Address address, SettingKind kind, Entries values, SettingSpec spec, boolean changes) {}
+    /** A setting as it is after the plan, or before it if the plan removes it. */
+    private record Planned(Address address, SettingKind kind, Entries values, Setting setting, boolean changes) {
+        static Planned of(Address address, SettingKind kind, Entries values, boolean changes) {
+            return new Planned(address, kind, values, kind.read(address, values), changes);
+        }
+    }
 
     private record Finding(Severity severity, String summary, String block, String detail, String hint) {}
 
@@ -41,33 +60,30 @@ public final class SettingsCheck implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        SortedMap<Address, List<Setting>> byHost = new TreeMap<>();
-        for (SettingKind kind : SettingKind.values()) {
+        SortedMap<Address, HostCheck> byHost = new TreeMap<>();
+        BiFunction<Address, Entries, HostCheck> hostOf = (address, values) ->
+                byHost.computeIfAbsent(OnHostType.hostOf(address, values), host -> new HostCheck(context, host));
+        for (SettingKind kind : SettingKinds.all()) {
             for (Address address : context.desiredAddresses(kind.keyword())) {
+                Change change = context.change(address);
+                boolean changes = SettingType.changesHost(change)
+                        || (context.isPending(address) && change instanceof Change.Update);
                 context.spec(address)
-                        .ifPresent(values -> byHost.computeIfAbsent(
-                                        OnHostType.hostOf(address, values), _ -> new ArrayList<>())
-                                .add(new Setting(
-                                        address,
-                                        kind,
-                                        values,
-                                        SettingSpec.of(values),
-                                        SettingType.changesHost(context.change(address))
-                                                || (context.isPending(address)
-                                                        && context.change(address) instanceof Change.Update))));
+                        .ifPresent(values ->
+                                hostOf.apply(address, values).settings.add(Planned.of(address, kind, values, changes)));
             }
-        }
-        List<Setting> removed = new ArrayList<>();
-        for (SettingKind kind : List.of(SettingKind.MOUNT, SettingKind.USER, SettingKind.UNIT)) {
             for (Address address : context.addresses(kind.keyword())) {
-                if (context.change(address) instanceof Change.Delete delete) {
-                    removed.add(new Setting(address, kind, delete.before(), SettingSpec.of(delete.before()), true));
-                }
+                Optional<Entries> before = switch (context.change(address)) {
+                    case Change.Delete delete -> Optional.of(delete.before());
+                    case Change.Replace replace -> Optional.of(replace.before());
+                    default -> Optional.empty();
+                };
+                before.ifPresent(
+                        values -> hostOf.apply(address, values).removed.add(Planned.of(address, kind, values, true)));
             }
         }
         Map<Finding, List<String>> hostsByFinding = new LinkedHashMap<>();
-        byHost.forEach((host, settings) -> new HostCheck(context, host, settings, removed)
-                .findings()
+        byHost.forEach((host, check) -> check.findings()
                 .forEach(finding -> hostsByFinding
                         .computeIfAbsent(finding, _ -> new ArrayList<>())
                         .add(host.label())));
@@ -82,105 +98,134 @@ public final class SettingsCheck implements PlanCheck {
         return diagnostics;
     }
 
-    private record HostCheck(PlanContext context, Address host, List<Setting> settings, List<Setting> removed) {
+    private static final class HostCheck {
+        private final PlanContext context;
+        private final Address host;
+        private final List<Planned> settings = new ArrayList<>();
+        private final List<Planned> removed = new ArrayList<>();
+        private final SequencedSet<Finding> findings = new LinkedHashSet<>();
 
-        List<Finding> findings() {
-            List<Finding> findings = new ArrayList<>();
-            Map<String, Setting> claimed = new HashMap<>();
-            for (Setting setting : settings) {
-                // Packages may overlap, and a mount point may have its owner set.
-                String space = setting.kind() == SettingKind.DIRECTORY
-                                || setting.kind() == SettingKind.SWAP
-                                || setting.kind() == SettingKind.RESTIC
-                        ? "FILE"
-                        : setting.kind().name();
-                for (String claim : setting.kind() == SettingKind.PACKAGE
-                        ? List.<String>of()
-                        : setting.spec().claims(setting.kind())) {
-                    Setting other = claimed.putIfAbsent(space + " " + claim, setting);
-                    if (other != null) {
-                        findings.add(finding(
-                                Severity.ERROR,
-                                "Conflicting settings",
-                                setting,
-                                claim + " is also managed by " + describe(other) + ".",
-                                "Remove one of them, or give them different hosts."));
-                    }
-                }
-                settings.stream()
-                        .filter(other -> editsFile(other, setting))
-                        .forEach(other -> findings.add(finding(
-                                Severity.ERROR,
-                                "Conflicting settings",
-                                setting,
-                                describe(other) + " edits this file too.",
-                                "Remove one of them.")));
-                if (setting.changes()) {
-                    check(setting, findings);
-                }
-                checkRemovals(setting, findings);
-                if (!setting.changes()
-                        && context.survey(SettingReadings.class)
-                                .filter(readings -> readings.unrecorded().contains(setting.address()))
-                                .isPresent()) {
-                    findings.add(
-                            finding(
-                                    Severity.WARNING,
-                                    "Ignored content is not recorded yet",
-                                    setting,
-                                    "the state does not say that its content is ignored, so removing the block now would discard that content.",
-                                    "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it too."));
+        HostCheck(PlanContext context, Address host) {
+            this.context = context;
+            this.host = host;
+        }
+
+        SequencedSet<Finding> findings() {
+            Map<String, Planned> held = new HashMap<>();
+            for (Planned planned : settings) {
+                checkConflicts(planned, held);
+                checkRemovals(planned);
+                reading(planned).ifPresent(reading -> warnOfHost(planned, reading));
+                if (planned.changes()) {
+                    check(planned);
                 }
             }
-            return findings.stream().distinct().toList();
+            for (Planned gone : removed) {
+                decide(gone, new SettingSteps(gone.kind(), context).removal(gone.address(), gone.values()))
+                        .ifPresent(change -> change.warnings().forEach(warning -> warn(gone, warning)));
+            }
+            return findings;
         }
 
-        private static boolean editsFile(Setting other, Setting file) {
-            String path = file.kind() == SettingKind.FILE ? file.spec().path().orElse("") : "";
-            return other.kind() == SettingKind.USER
-                    ? !other.spec().keys().isEmpty()
-                            && path.endsWith("/" + other.spec().name().orElse("") + "/.ssh/authorized_keys")
-                    : path.equals("/etc/fstab")
-                            && (other.kind() == SettingKind.MOUNT || other.kind() == SettingKind.SWAP);
+        /** What was read of a machine that the plan replaces says nothing about the next one. */
+        private Optional<Reading> reading(Planned planned) {
+            return context.survey(SettingReadings.class)
+                    .map(readings -> readings.all().get(planned.address()))
+                    .filter(_ -> !(context.change(host) instanceof Change.Replace));
         }
 
-        /** Warns if the plan takes away a mount, user or unit that a remaining setting uses. */
-        private void checkRemovals(Setting setting, List<Finding> findings) {
-            SettingSpec spec = setting.spec();
-            for (Setting gone : removed) {
-                String subject = gone.spec().subject(gone.kind()).orElse("");
-                boolean used = switch (gone.kind()) {
-                    case MOUNT ->
-                        spec.path()
+        private Optional<SettingChange> decide(Planned planned, List<Step> steps) {
+            return reading(planned)
+                    .filter(_ -> OnHostType.hostRemains(context, host))
+                    .flatMap(reading -> steps.stream()
+                            .filter(ChangeSetting.class::isInstance)
+                            .findFirst()
+                            .map(step -> ((ChangeSetting) step).rehearse(reading)));
+        }
+
+        private void warnOfHost(Planned planned, Reading reading) {
+            reading.warnings().stream()
+                    .filter(warning -> !(planned.changes() && warning.equals(KeptFields.UNRECORDED)))
+                    .forEach(warning -> warn(planned, warning));
+            reading.facts()
+                    .all("undo_failed")
+                    .forEach(directory -> findings.add(new Finding(
+                            Severity.WARNING,
+                            "A change could not be undone",
+                            "A host setting",
+                            directory + " has the earlier files, and its file \"undo\" says where each belongs.",
+                            "Put back what you need, and then delete that directory.")));
+        }
+
+        private void checkConflicts(Planned planned, Map<String, Planned> held) {
+            for (String thing : planned.setting().holds()) {
+                Planned other = held.putIfAbsent(thing, planned);
+                if (other != null) {
+                    // A file and a unit that agree do no harm until one is removed.
+                    boolean agree = !other.kind().equals(planned.kind())
+                            && planned.values().get(SettingKind.CONTENT) instanceof Value.Text text
+                            && text.equals(other.values().get(SettingKind.CONTENT));
+                    add(
+                            agree ? Severity.WARNING : Severity.ERROR,
+                            "Conflicting settings",
+                            planned,
+                            thing.substring(thing.indexOf(' ') + 1) + " is also managed by " + describe(other) + ".",
+                            "Remove one of them, or give them different hosts.");
+                }
+            }
+            settings.stream()
+                    .filter(other -> !other.address().equals(planned.address())
+                            && other.setting().edits(planned.setting()))
+                    .forEach(other -> add(
+                            Severity.ERROR,
+                            "Conflicting settings",
+                            planned,
+                            describe(other)
+                                    + (planned.setting().path().isPresent()
+                                            ? " edits this file too."
+                                            : " wants the opposite."),
+                            "Remove one of them."));
+        }
+
+        /** Warns if the plan takes away a mount, account or unit that a remaining setting uses. */
+        private void checkRemovals(Planned planned) {
+            Setting setting = planned.setting();
+            for (Planned gone : removed) {
+                String subject = gone.setting().subject().orElse("");
+                boolean used = gone.address().is(Kinds.MOUNT)
+                        ? setting.path()
                                 .filter(path -> path.startsWith(subject + "/"))
-                                .isPresent();
-                    case USER -> spec.owner().equals(Optional.of(subject));
-                    default ->
-                        Stream.concat(spec.restart().stream(), spec.reload().stream())
-                                .map(SettingSpec::unit)
-                                .anyMatch(subject::equals);
-                };
-                if (used && gone.spec().hostAddress().equals(host)) {
-                    findings.add(finding(
+                                .isPresent()
+                        : Stream.concat(
+                                        setting.needs().stream(),
+                                        SettingControls.of(planned.values()).notified().stream()
+                                                .map("unit "::concat))
+                                .anyMatch(gone.setting().holds()::contains);
+                if (used
+                        && context.change(gone.address()) instanceof Change.Delete
+                        && !SettingKind.isAbsent(gone.values())) {
+                    add(
                             Severity.WARNING,
                             "Setting uses something that the plan removes",
-                            setting,
+                            planned,
                             "it uses " + subject + ", but " + gone.address().block() + " is removed.",
-                            "Change or remove this block too, or keep the other."));
+                            "Change or remove this block too, or keep the other.");
                 }
             }
         }
 
-        private void check(Setting setting, List<Finding> findings) {
-            SettingProblems.of(setting.kind(), setting.values())
+        private void check(Planned planned) {
+            planned.kind()
+                    .problems(planned.address(), planned.values())
+                    .errors()
                     .values()
-                    .forEach(problem -> findings.add(finding(
+                    .forEach(problem -> add(
                             Severity.ERROR,
-                            "Invalid " + setting.kind().keyword(),
-                            setting,
+                            "Invalid " + planned.kind().keyword(),
+                            planned,
                             problem,
-                            "Correct the block.")));
-            if (context.observed(setting.address()) instanceof Observed.Unreachable(String reason, var _)
+                            "Correct the block."));
+            if (context.observed(planned.address()) instanceof Observed.Unreachable(String reason, var _)
                     && !(context.change(host) instanceof Change.Replace)) {
                 findings.add(new Finding(
                         Severity.WARNING,
@@ -189,117 +234,99 @@ public final class SettingsCheck implements PlanCheck {
                         reason + ".",
                         "To see what the settings would overwrite, plan again when the host responds."));
             }
-            Optional<Answer> answer = context.survey(SettingReadings.class)
-                    .map(readings -> readings.desired().get(setting.address()))
-                    .filter(_ -> !(context.change(host) instanceof Change.Replace));
-            if (answer.isEmpty()) {
-                Stream.concat(
-                                setting.spec().owner().map("user "::concat).stream(),
-                                setting.spec().group().map("group "::concat).stream())
-                        .filter(account ->
-                                !account.matches(".* \\d+") && !USUAL_ACCOUNTS.contains(account.split(" ", 2)[1]))
-                        .filter(account -> !isProvided(account) && !mayBeProvided(setting, account))
-                        .forEach(
-                                account -> findings.add(
-                                        finding(
-                                                Severity.WARNING,
-                                                "Owner may not exist",
-                                                setting,
-                                                "no block creates the " + account
-                                                        + ", and skep cannot ask the host yet.",
-                                                "Unless the host's image has it, correct the name, add a user block or use a numeric ID.")));
-                return;
-            }
-            answer.get()
-                    .all("problem")
-                    .forEach(problem -> findings.add(finding(
-                            Severity.ERROR,
-                            "Setting cannot be applied",
-                            setting,
+            Entries after = context.change(planned.address()) instanceof Change.Update update
+                    ? update.after()
+                    : planned.values();
+            context.survey(SettingReadings.class)
+                    .filter(readings -> readings.desired().containsKey(planned.address()))
+                    .flatMap(_ -> decide(
+                            planned, new SettingSteps(planned.kind(), context).configuration(planned.address(), after)))
+                    .ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
+        }
+
+        private void guessAccounts(Planned planned) {
+            planned.setting().needs().stream()
+                    .filter(account ->
+                            planned.setting().path().isPresent() && !USUAL_ACCOUNTS.contains(account.split(" ", 2)[1]))
+                    .filter(account -> !isProvided(account) && !mayBeProvided(planned, account))
+                    .forEach(account -> add(
+                            Severity.WARNING,
+                            "Owner may not exist",
+                            planned,
+                            "no block creates the " + account + ", and skep cannot ask the host yet.",
+                            "Unless the host's image has it, correct the name, add a user block or use a numeric ID."));
+        }
+
+        private void report(Planned planned, SettingChange change) {
+            // The obstacle may be what another block leaves first.
+            boolean mayClear = removed.stream()
+                    .anyMatch(gone -> !gone.address().is(planned.address().kind())
+                            && gone.setting().path().isPresent()
+                            && gone.setting().path().equals(planned.setting().path()));
+            change.refusals()
+                    .forEach(problem -> add(
+                            mayClear ? Severity.WARNING : Severity.ERROR,
+                            mayClear ? "Setting depends on a removal" : "Setting cannot be applied",
+                            planned,
                             problem + ".",
-                            "Correct the block, or fix the host.")));
-            answer.get().all("missing").stream()
+                            mayClear
+                                    ? "The step fails unless the removal clears the path."
+                                    : "Correct the block, or fix the host."));
+            for (String thing : change.missingThings()) {
+                boolean possible = mayBeProvided(planned, thing);
+                if (!isProvided(thing)) {
+                    add(
+                            possible ? Severity.WARNING : Severity.ERROR,
+                            possible ? "Setting needs something that does not exist yet" : "Setting cannot be applied",
+                            planned,
+                            "there is no " + thing + ".",
+                            possible
+                                    ? "Unless a package or command of this plan provides it, correct the block."
+                                    : "Correct the block, or add one that provides it.");
+                }
+            }
+            change.wantedThings().stream()
                     .filter(thing -> !isProvided(thing))
-                    .forEach(thing -> findings.add(
-                            mayBeProvided(setting, thing)
-                                    ? finding(
-                                            Severity.WARNING,
-                                            "Setting needs something that does not exist yet",
-                                            setting,
-                                            "there is no " + thing + ".",
-                                            "Unless a package or command of this plan provides it, correct the block.")
-                                    : finding(
-                                            Severity.ERROR,
-                                            "Setting cannot be applied",
-                                            setting,
-                                            "there is no " + thing + ".",
-                                            "Correct the block, or add one that provides it.")));
-            if (answer.get().has("another_disk")) {
-                findings.add(finding(
-                        Severity.WARNING,
-                        "Mount gets another disk",
-                        setting,
-                        setting.spec().device().orElse("") + " is not the disk that skep mounted at "
-                                + setting.spec().path().orElse("") + ", and takes its place.",
-                        "Device names can change at boot. To keep the disk, set device to its UUID in /etc/fstab."));
-            }
-            if (answer.get().has("formats")) {
-                findings.add(finding(
-                        Severity.WARNING,
-                        "Device will be formatted",
-                        setting,
-                        setting.spec().device().orElse("") + " is blank, and gets a new "
-                                + setting.spec().type().orElse("") + " file system.",
-                        "If it should hold data, check the device before you apply."));
-            }
+                    .forEach(thing -> add(
+                            Severity.WARNING,
+                            "Setting refers to something that does not exist",
+                            planned,
+                            "there is no " + thing + ".",
+                            "Unless something else provides it, correct the block."));
+            change.warnings().forEach(warning -> warn(planned, warning));
         }
 
         /** Returns whether a block names the thing, which is a noun and a name, such as {@code user ann}. */
         private boolean isProvided(String thing) {
-            String name = thing.substring(thing.indexOf(' ') + 1);
             return (thing.equals("group docker") && context.spec(host.engine()).isPresent())
-                    || settings.stream().anyMatch(other -> {
-                        String subject = other.spec().subject(other.kind()).orElse("\0");
-                        return switch (other.kind()) {
-                            case USER -> thing.matches("(user|group) .*") && subject.equals(name);
-                            case UNIT ->
-                                thing.equals("unit " + subject)
-                                        && other.values().entries().containsKey(SettingKind.CONTENT);
-                            case FILE ->
-                                subject.equals(name)
-                                        || (thing.startsWith("unit ")
-                                                && subject.matches(".*/(systemd/system|init\\.d)/[^/]*")
-                                                && SettingSpec.unit(subject.substring(subject.lastIndexOf('/') + 1))
-                                                        .equals(name));
-                            case DIRECTORY, MOUNT -> thing.equals("directory " + subject);
-                            case PACKAGE ->
-                                other.spec().names().contains(name.replaceFirst("\\.service$", "")) && other.changes();
-                            case RESTIC, SYSCTL, SWAP, COMMAND -> false;
-                        };
-                    });
+                    || settings.stream()
+                            .anyMatch(other -> other.setting().provides(thing)
+                                    && (other.changes() || !other.kind().has(Trait.PROVIDES_ANYTHING)));
         }
 
-        private boolean mayBeProvided(Setting setting, String thing) {
+        private boolean mayBeProvided(Planned planned, String thing) {
+            Stream<Planned> running = settings.stream()
+                    .filter(other ->
+                            other.kind().has(Trait.PROVIDES_ANYTHING) && other.changes() && !other.equals(planned));
             return thing.startsWith("device ")
                     ? !(context.change(host) instanceof Change.NoOp || context.change(host) instanceof Change.Create)
-                            || runs(SettingKind.COMMAND, setting)
-                    : runs(SettingKind.PACKAGE, setting)
-                            || runs(SettingKind.COMMAND, setting)
-                            || (thing.startsWith("kernel ") && context.change(host.engine()) instanceof Change.Create);
+                            || running.anyMatch(other -> !other.address().is(Kinds.PACKAGE))
+                    : running.findAny().isPresent()
+                            || (thing.matches("(kernel|file) .*")
+                                    && context.change(host.engine()) instanceof Change.Create);
         }
 
-        private boolean runs(SettingKind kind, Setting except) {
-            return settings.stream()
-                    .anyMatch(other -> other.kind() == kind && other.changes() && !other.equals(except));
+        private void warn(Planned planned, Warning warning) {
+            add(Severity.WARNING, warning.summary(), planned, warning.detail(), warning.hint());
         }
 
-        private Finding finding(Severity severity, String summary, Setting setting, String detail, String hint) {
-            return new Finding(severity, summary, describe(setting), detail, hint);
+        private void add(Severity severity, String summary, Planned planned, String detail, String hint) {
+            findings.add(new Finding(severity, summary, describe(planned), detail, hint));
         }
 
-        private String describe(Setting setting) {
-            return setting.address().block()
-                    + context.location(setting.address())
+        private String describe(Planned planned) {
+            return planned.address().block()
+                    + context.location(planned.address())
                             .map(location -> " (" + location + ")")
                             .orElse("");
         }

@@ -12,6 +12,10 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.facts.TopologyFacts;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,10 +34,10 @@ import java.util.stream.Stream;
  */
 public final class SettingsOrder implements OrderRule {
 
-    private record Placed(Node node, ChangeSetting step, SettingKind kind, SettingSpec spec) {
+    private record Placed(Node node, ChangeSetting step, SettingKind kind, SettingControls spec) {
 
         boolean precedesEngine() {
-            return spec.interruptsEngine() || spec.beforeEngine().orElse(kind.precedesEngine() && !isRestic());
+            return spec.interruptsEngine() || spec.beforeEngine().orElse(!kind.has(Trait.AFTER_ENGINE) && !isRestic());
         }
 
         /** Only backups need restic, so a system that lacks it must still get its engine and join the swarm. */
@@ -43,13 +47,16 @@ public final class SettingsOrder implements OrderRule {
 
         /** Returns whether the place beside the engine matters, and is not only the default. */
         boolean insists() {
-            return spec.beforeEngine().isPresent() || kind == SettingKind.MOUNT || spec.interruptsEngine();
+            return spec.beforeEngine().isPresent() || step.address().is(Kinds.MOUNT) || spec.interruptsEngine();
         }
     }
 
     private static final Comparator<Placed> BY_DEFAULT = Comparator.comparing((Placed each) -> !each.precedesEngine())
-            .thenComparing(Placed::kind)
-            .thenComparing(each -> each.spec().path().orElse(""))
+            .thenComparingInt(each -> SettingKinds.rank(each.kind()))
+            .thenComparing(each -> each.kind()
+                    .read(each.step().address(), each.step().spec())
+                    .path()
+                    .orElse(""))
             .thenComparing(each -> each.step().address());
 
     @Override
@@ -59,7 +66,10 @@ public final class SettingsOrder implements OrderRule {
             if (node.step() instanceof ChangeSetting step) {
                 byHost.computeIfAbsent(step.target(), _ -> new ArrayList<>())
                         .add(new Placed(
-                                node, step, SettingKind.of(step.address()).orElseThrow(), SettingSpec.of(step.spec())));
+                                node,
+                                step,
+                                SettingKinds.of(step.address()).orElseThrow(),
+                                SettingControls.of(step.spec())));
             }
         }
         byHost.values().forEach(settings -> chain(graph, settings));
@@ -103,7 +113,7 @@ public final class SettingsOrder implements OrderRule {
         restic.stream()
                 .filter(each -> !each.step().remove())
                 .forEach(next -> restic.stream()
-                        .filter(each -> each.step().remove() && each.kind() != next.kind())
+                        .filter(each -> each.step().remove() && !each.kind().equals(next.kind()))
                         .forEach(earlier -> order(graph, next.node(), List.of(earlier.node()))));
         List<Placed> preferred = Stream.concat(
                         settings.stream().filter(each -> each.step().remove()).sorted(BY_DEFAULT.reversed()),

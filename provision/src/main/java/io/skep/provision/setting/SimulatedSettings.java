@@ -1,154 +1,192 @@
 package io.skep.provision.setting;
 
-import io.skep.plans.core.format.Sha256;
+import static io.skep.provision.engine.step.RestartForSettings.MARKERS;
+import static io.skep.provision.setting.core.UndoRecord.STORE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.step.RestartForSettings;
-import java.nio.charset.StandardCharsets;
+import io.skep.provision.setting.core.AssumedSetting;
+import io.skep.provision.setting.core.HostFile;
+import io.skep.provision.setting.core.SettingScript;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the calls of the settings' scripts as a simulated host. Every user, package, device and unit exists there, and no
- * command runs: a check succeeds once its command was applied. A file's content is under its path, and a directory or mount
- * under its path and a slash. An archive's checksum stands for restic's binary, so nothing is fetched.
- *
- * @param files the host's files, by path, with one character for each byte
+ * Runs the calls of the settings' scripts as a simulated host, which has files and undo records. It ignores any other call, so the
+ * kinds that need more give it an {@link AssumedSetting}.
  */
-record SimulatedSettings(SortedMap<String, String> files) {
+final class SimulatedSettings {
 
-    private static final String STORE = "/var/lib/skep/settings/";
-    private static final List<String> REPORTED =
-            List.of("owner", "group", "mode", "keys", "groups", "sudo", "shell", "uid", "size", "enabled", "running");
+    /** Starts the content of a file that is a link. */
+    private static final String LINK = "\0link ";
 
-    Optional<CommandResult> respond(Command command) {
+    /** The host's files, by path, with one character for each byte. */
+    private final SortedMap<String, String> files;
+
+    private final StringBuilder out = new StringBuilder();
+    private String staged = "";
+    private boolean changed;
+
+    private SimulatedSettings(SortedMap<String, String> files) {
+        this.files = files;
+    }
+
+    static Optional<CommandResult> respond(Command command, SortedMap<String, String> files) {
         if (command.equals(RestartForSettings.CLEAR)) {
             RestartForSettings.clearMarkers(files);
             return Optional.of(new CommandResult(0, "", ""));
-        } else if (!command.line().endsWith(" " + SettingCall.MARKER)) {
+        } else if (!command.line().endsWith(" " + SettingScript.MARKER)) {
             return Optional.empty();
         }
-        StringBuilder out = new StringBuilder();
-        for (SettingCall call : SettingCall.parse(command)) {
-            if (call.get("action").equals(SettingCall.READ)) {
-                read(call, out);
-            } else if (!call.get("action").equals(SettingCall.ORDER)) {
-                change(call);
-            }
-            out.append("=end 0\n");
+        SimulatedSettings host = new SimulatedSettings(command.mutates() ? files : new TreeMap<>(files));
+        host.migrate();
+        for (List<List<String>> calls : SettingScript.parse(command)) {
+            calls.forEach(call -> host.run(call.getFirst(), call.subList(1, call.size())));
+            host.out.append("=end 0\n");
         }
-        return Optional.of(new CommandResult(0, out.toString(), ""));
+        return Optional.of(new CommandResult(0, host.out.toString(), ""));
     }
 
-    private void change(SettingCall call) {
-        Map<String, String> before = new TreeMap<>(files);
-        String record = record(call, call.get("id"));
-        call.get("dropped").lines().forEach(item -> files.remove(record(call, item)));
-        if (call.get("action").equals(SettingCall.REMOVE)) {
-            if (files.remove(record) != null) {
-                String written = files.remove(record + ".shared");
-                if (written == null ? !keepsContent(call) : written.equals("=" + files.get(location(call)))) {
-                    files.compute(location(call), (_, _) -> files.get(record + ".earlier"));
-                }
+    /** In a fleet of release 0.3.0, a record had its notes beside it, and claimed its path without saying so. */
+    private void migrate() {
+        for (String record : below(STORE)) {
+            if (record.matches(STORE + "(file|unit|directory|mount|swap|user|restic)/\\w+")
+                    && files.putIfAbsent(record + "/format", "2\n") == null) {
+                files.put(record + "/claimed", "");
+                copy(record + ".earlier", record + "/earlier");
                 files.remove(record + ".earlier");
+                String shared = files.remove(record + ".shared");
+                if (shared != null) {
+                    files.put(record + "/shared", "");
+                }
+                if (shared != null && !shared.isEmpty()) {
+                    files.put(record + "/written", fingerprint(shared.substring(1)));
+                }
             }
-        } else if (call.kind() == SettingKind.PACKAGE || call.kind() == SettingKind.SYSCTL) {
-            items(call).forEach(item -> files.put(record(call, item.split("=", 2)[0]), item));
-        } else {
-            if (!files.containsKey(record) && files.containsKey(location(call))) {
-                files.put(record + ".earlier", files.get(location(call)));
-            }
-            files.put(
-                    record,
-                    REPORTED.stream()
-                            .flatMap(field -> call.get(field).lines().map(value -> "=" + field + " " + value + "\n"))
-                            .collect(Collectors.joining()));
-            String content = call.kind() == SettingKind.RESTIC
-                    ? call.get("sha256")
-                    : new String(Base64.getDecoder().decode(call.get("content")), StandardCharsets.ISO_8859_1);
-            if (!keepsContent(call)) {
-                files.put(location(call), content);
-                files.remove(record + ".shared");
-            } else if (files.putIfAbsent(location(call), content) == null) {
-                files.put(record + ".shared", "=" + content);
-            } else {
-                files.putIfAbsent(record + ".shared", "");
-            }
-        }
-        if (!before.equals(files) && !call.get("markers").isEmpty()) {
-            files.put(RestartForSettings.MARKERS + call.get("markers"), "");
-            files.put(RestartForSettings.MARKERS + "due/" + call.get("id"), "");
         }
     }
 
-    private void read(SettingCall call, StringBuilder out) {
-        out.append(files.containsKey(RestartForSettings.MARKERS + "due/" + call.get("id")) ? "=due \n" : "");
-        items(call)
-                .map(item -> files.get(record(call, item.split("=", 2)[0])))
-                .filter(Objects::nonNull)
-                .forEach(item -> {
-                    String field = item.startsWith("@")
-                            ? "repository"
-                            : call.kind() == SettingKind.SYSCTL ? "values" : "names";
-                    out.append("=exists \n=managed \n=" + field + " " + item + "\n");
+    private void run(String function, List<String> arguments) {
+        String first = arguments.isEmpty() ? "" : arguments.getFirst();
+        switch (function) {
+            case "say_host" ->
+                out.append("=simulated \n=init systemd\n")
+                        .append(files.containsKey(MARKERS + "due/" + first) ? "=due \n" : "");
+            case "say_record" -> sayRecord(first);
+            case "say_file", "say_fingerprint" -> sayFile(first, false);
+            case "say_content", "say_text" -> sayFile(first, true);
+            case "say_unit" -> sayUnit(first);
+            case "open_record" -> files.put(STORE + first, "");
+            case "put_note" -> files.put(STORE + first, arguments.get(1));
+            case "drop_note" -> {
+                files.remove(STORE + first);
+                below(STORE + first + "/").forEach(files::remove);
+            }
+            case "move_note" -> {
+                copy(STORE + first, STORE + arguments.get(1));
+                files.remove(STORE + first);
+            }
+            case "keep_file" -> copy(first, STORE + arguments.get(1) + "/earlier");
+            case "restore_file" -> write(first, files.get(STORE + arguments.get(1) + "/earlier"));
+            case "stage_content" -> staged = new String(Base64.getDecoder().decode(arguments.get(1)), ISO_8859_1);
+            case "install_file" -> write(first, staged);
+            case "put_link" -> write(first, LINK + arguments.get(1));
+            case "delete_file" -> write(first, null);
+            case "assume" -> {
+                write(STORE + first, arguments.get(1));
+                files.put(STORE + first + "/format", "2\n");
+            }
+            case "assume_file" -> {
+                if (files.putIfAbsent(STORE + first + "/claimed", "") == null) {
+                    copy(arguments.get(1), STORE + first + "/earlier");
+                }
+                write(arguments.get(1), arguments.get(2));
+            }
+            case "forget_files" -> {
+                changed = true;
+                arguments.stream()
+                        .skip(files.containsKey(STORE + first) ? 1 : arguments.size())
+                        .forEach(path -> write(path, files.get(STORE + first + "/earlier")));
+            }
+            case "run_command", "set_unit" -> changed = true;
+            case "if_changed" -> {
+                if (changed && first.equals("mark")) {
+                    files.put(MARKERS + arguments.get(2), "");
+                    files.put(MARKERS + "due/" + arguments.get(1), "");
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private List<String> below(String prefix) {
+        return List.copyOf(files.subMap(prefix, prefix + Character.MAX_VALUE).keySet());
+    }
+
+    private void copy(String from, String to) {
+        files.compute(to, (_, _) -> files.get(from));
+    }
+
+    private void write(String path, @Nullable String content) {
+        changed |= !Objects.equals(content == null ? files.remove(path) : files.put(path, content), content);
+    }
+
+    private void say(String name, String key, String value) {
+        out.append('=')
+                .append(name)
+                .append(' ')
+                .append(key)
+                .append('\t')
+                .append(value)
+                .append('\n');
+    }
+
+    private void sayRecord(String name) {
+        String record = STORE + name;
+        if (files.containsKey(record)) {
+            say("record", name, "");
+        }
+        sayFile(record + "/claimed", false);
+        Stream.concat(below(record + "/").stream(), below(record + ".owner.").stream())
+                .forEach(path -> {
+                    String note = path.substring(record.length() + 1);
+                    say("note", name, note);
+                    if (!note.equals("earlier")) {
+                        files.getOrDefault(path, "").lines().forEach(line -> say("line", name + "/" + note, line));
+                    }
                 });
-        String reported = files.get(record(call, call.get("id")));
-        String content = files.get(location(call));
-        out.append(reported == null ? "" : "=managed \n");
+    }
+
+    private static String fingerprint(String content) {
+        return content.startsWith(LINK)
+                ? HostFile.linkTo(content.substring(LINK.length()))
+                : HostFile.fingerprintOf(content.getBytes(ISO_8859_1));
+    }
+
+    private void sayFile(String path, boolean withContent) {
+        String content = files.get(path);
         if (content != null) {
-            out.append("=exists \n").append(Objects.requireNonNullElse(reported, ""));
-            if (call.kind() == SettingKind.FILE || call.kind() == SettingKind.UNIT) {
-                readContent(call, content.getBytes(StandardCharsets.ISO_8859_1), out);
-            } else if (call.kind() == SettingKind.RESTIC && (reported == null || !content.equals(call.get("sha256")))) {
-                out.append("=in_effect false\n");
+            boolean isLink = content.startsWith(LINK);
+            say("file", path, (isLink ? "a1ff" : "81a4") + "\t0\t0\t" + content.length() + "\t0\troot\troot");
+            say("fingerprint", path, fingerprint(content));
+            if (withContent && !isLink) {
+                say("content", path, Base64.getEncoder().encodeToString(content.getBytes(ISO_8859_1)));
             }
-        } else if (call.kind() == SettingKind.COMMAND) {
-            out.append("=exists \n=in_effect false\n");
         }
     }
 
-    private void readContent(SettingCall call, byte[] content, StringBuilder out) {
-        String record = record(call, call.get("id"));
-        boolean shared = files.containsKey(record + ".shared");
-        boolean edited = !call.get("digest").isEmpty() && !Sha256.hex(content).equals(call.get("digest"));
-        if (keepsContent(call)) {
-            out.append(files.containsKey(record) && !shared ? "=unshared \n" : "");
-        } else if (edited && (shared || !call.get("leaving").isEmpty())) {
-            out.append("=other content that skep did not write\n").append(shared ? "" : "=loses \n");
-        } else {
-            out.append("=content " + Base64.getEncoder().encodeToString(content) + "\n")
-                    .append(edited ? "=loses \n" : "");
-        }
-    }
-
-    private static boolean keepsContent(SettingCall call) {
-        return (call.kind() == SettingKind.FILE || call.kind() == SettingKind.UNIT)
-                && call.get(SettingKind.KEPT).lines().anyMatch(SettingKind.CONTENT::equals);
-    }
-
-    private static Stream<String> items(SettingCall call) {
-        return Stream.of("names", "repository", "values")
-                .flatMap(name -> call.get(name).lines());
-    }
-
-    private static String record(SettingCall call, String item) {
-        return STORE + call.kind().keyword() + "/" + item;
-    }
-
-    private static String location(SettingCall call) {
-        return switch (call.kind()) {
-            case FILE, SWAP, RESTIC -> call.get("path");
-            case DIRECTORY, MOUNT -> call.get("path") + "/";
-            case UNIT -> "/etc/systemd/system/" + call.get("name");
-            case USER -> "/home/" + call.get("name") + "/.profile";
-            case PACKAGE, SYSCTL, COMMAND -> record(call, SettingSpec.digest(call.get("check")) + ".done");
-        };
+    /** A unit is enabled and running as its block says. */
+    private void sayUnit(String name) {
+        String file = files.get("/etc/systemd/system/" + name);
+        boolean loaded = file != null || files.containsKey(STORE + "unit/" + SettingScript.digest(name));
+        say("unit", name, loaded + " false false " + (LINK + "/dev/null").equals(file) + " true true");
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Host settings: packages, users, kernel parameters, swap, mounts, directories, files, units and commands. A block becomes one
- * resource per selected host. The shell scripts in this package's resources do the work on the host.
+ * Plans and applies host settings, whatever their kind. A block becomes one resource per selected host. The sub-package {@code kind}
+ * has the kinds, and {@code core} what they are made of.
  */
 @NullMarked
 package io.skep.provision.setting;

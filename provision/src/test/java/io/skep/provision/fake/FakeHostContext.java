@@ -29,6 +29,7 @@ public final class FakeHostContext implements PreflightContext {
     private final List<String> progressLines = Collections.synchronizedList(new ArrayList<>());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int stepNumber = 1;
+    private Ownership ownership = new Ownership("test", "lineage");
     private Optional<Path> cacheDirectory = Optional.empty();
 
     /** Creates a context for the topology in a directory. */
@@ -49,6 +50,11 @@ public final class FakeHostContext implements PreflightContext {
         observed.put(
                 Address.of("host", name),
                 new Observed.Present(Entries.NONE, Entries.NONE.with("user", Values.text(user))));
+        return this;
+    }
+
+    public FakeHostContext withOwnership(Ownership other) {
+        ownership = other;
         return this;
     }
 
@@ -141,7 +147,7 @@ public final class FakeHostContext implements PreflightContext {
 
     @Override
     public Ownership ownership() {
-        return new Ownership("test", "lineage");
+        return ownership;
     }
 
     @Override

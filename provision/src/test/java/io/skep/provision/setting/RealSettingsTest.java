@@ -100,7 +100,7 @@ class RealSettingsTest {
         return host;
     }
 
-    private static LabHost withSamples(LabHost host) {
+    static LabHost withSamples(LabHost host) {
         host.copy(HOME.resolve("provision/src/test/resources/sample-repository.sh"), "/srv/samples.sh");
         host.exec("sh /srv/samples.sh");
         return host;
@@ -168,7 +168,7 @@ class RealSettingsTest {
         host.driftAndRepair(config, "echo more >> /etc/app.conf", "content");
         host.expectRefusal(config.withSpec(config.spec().with("content", Values.text("wrong"))), "validate rejected");
         host.expectRefusal(
-                config.withSpec(config.spec().with("owner", Values.text("nobdy"))), "user nobdy does not exist");
+                config.withSpec(config.spec().with("owner", Values.text("nobdy"))), "there is no user nobdy");
         assertThat(host.differences(config)).isEmpty();
         host.remove(config);
         assertThat(host.exec("stat -c '%U %a' /etc/app.conf; cat /etc/app.conf"))
@@ -241,7 +241,7 @@ class RealSettingsTest {
                 .isEqualTo(ANN + "\nann.b");
         host.exec("echo notes > /home/ann.b/notes");
         host.remove(ann);
-        assertThat(host.exec("cat /home/ann.b/notes /home/ann.b/.ssh/authorized_keys; ! getent passwd ann.b"))
+        assertThat(host.exec("cat /home/ann.b/notes; test ! -e /home/ann.b/.ssh && ! getent passwd ann.b"))
                 .isEqualTo("notes");
 
         String admin = "cat /home/admin/.ssh/authorized_keys; id -Gn admin; getent passwd admin";

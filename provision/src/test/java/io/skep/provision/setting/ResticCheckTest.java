@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.Architecture;
 import io.skep.provision.engine.installer.InstallerFile;
 import io.skep.provision.setting.ResticSurvey.Format;
+import io.skep.provision.setting.core.SettingFacts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -119,7 +120,7 @@ class ResticCheckTest {
     private static final class Swarm implements PlanContext {
         private final Map<Address, Entries> specs = new HashMap<>();
         private final Set<Address> created = new HashSet<>();
-        private final SettingReadings readings = new SettingReadings(Map.of(), new HashMap<>(), Map.of(), Set.of());
+        private final SettingReadings readings = new SettingReadings(Map.of(), new HashMap<>(), Map.of());
         private final ResticSurvey survey;
 
         Swarm(String manager, String worker, Format format, boolean isNew) {
@@ -147,7 +148,7 @@ class ResticCheckTest {
 
         void answer(Address setting, String line) {
             readings.desired()
-                    .put(setting, SettingCall.answers(line + "\n=end 0").getFirst());
+                    .put(setting, SettingFacts.parse(line + "\n=end 0").getFirst());
         }
 
         List<String> findings() {

@@ -3,6 +3,7 @@ package io.skep.provision.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
@@ -10,6 +11,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.BackupRepository;
@@ -22,6 +24,12 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
+import io.skep.provision.setting.SettingReadings.Question;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingChange.Warning;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,19 +41,81 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Reads, applies and removes settings on a lab host through their type and steps, and remembers them as the state would. */
-final class SettingsOnHost implements AutoCloseable {
+public final class SettingsOnHost implements AutoCloseable {
+
+    private static final Address HOST = Address.parse("host.real");
 
     private final LabHost host;
     private final Path key;
     private final FakeHostContext context;
-    private final Map<Address, Entries> stored = new HashMap<>();
+    private final Map<String, Map<Address, Entries>> states = new HashMap<>();
+    private Map<Address, Entries> stored = Map.of();
     private SshConnections connections = new SshConnections(Optional.empty());
 
-    SettingsOnHost(LabHost host, Path directory) throws Exception {
+    public SettingsOnHost(LabHost host, Path directory) throws Exception {
         this.host = host;
         key = host.newAuthorizedKey("login", "-t", "ed25519");
         context = new FakeHostContext(directory);
+        switchTo("first");
         reconnect();
+    }
+
+    /** Goes on as the topology of that name, which has a state of its own. */
+    void switchTo(String topology) {
+        context.withOwnership(new Ownership(topology, "lineage-of-" + topology));
+        stored = states.computeIfAbsent(topology, _ -> new HashMap<>());
+    }
+
+    /** Puts a setting in the state without applying it. */
+    void remember(Resource setting) {
+        stored.put(setting.address(), setting.spec());
+    }
+
+    /** Runs a script of the test resources. */
+    void run(String script) {
+        host.copy(Path.of(System.getProperty("skep.home"), "provision/src/test/resources", script), "/srv/" + script);
+        exec("sh /srv/" + script);
+    }
+
+    /** Returns what the plan of a setting's removal says about it. */
+    public String onRemoval(Resource setting) throws InterruptedException {
+        RefreshTarget target =
+                new RefreshTarget(setting.address(), Optional.empty(), Optional.of(setting.spec()), Entries.NONE);
+        return Values.textOf(((Observed.Present) type(setting).read(context, target)).values(), "on_removal")
+                .orElse("");
+    }
+
+    /** Returns the summaries of the warnings in the plan of a new setting. */
+    List<String> warnings(Resource setting) throws Exception {
+        return decide(setting).warnings().stream().map(Warning::summary).toList();
+    }
+
+    /** Makes a change as a run does that is killed right after it. */
+    void applyWithoutConfirming(Resource setting) throws Exception {
+        Command command = decide(setting)
+                .command(
+                        SettingKinds.of(setting.address()).orElseThrow(),
+                        SettingControls.of(setting.spec()),
+                        List.of(),
+                        Duration.ofHours(1))
+                .orElseThrow();
+        assertThat(context.connect(HOST).run(command).stdout()).contains("=trial ");
+    }
+
+    private SettingChange decide(Resource setting) throws Exception {
+        Question question = question(setting);
+        return SettingChange.decide(
+                question.kind(), setting.address(), setting.spec(), false, facts(question), question.intent());
+    }
+
+    private Question question(Resource setting) {
+        return Question.of(
+                context,
+                new RefreshTarget(setting.address(), Optional.of(setting.spec()), Optional.empty(), Entries.NONE));
+    }
+
+    private SettingFacts facts(Question question) throws Exception {
+        return SettingReadings.of(context).read(context, question.query().orElseThrow(), HOST);
     }
 
     /** Logs in as a new run would, which knows of no rejected login. */
@@ -57,20 +127,17 @@ final class SettingsOnHost implements AutoCloseable {
     }
 
     /** Returns the resource of a block, such as {@code file "a"}, whose fields are given as names and values in turn. */
-    static Resource setting(String kind, String label, Object... fields) {
+    public static Resource setting(String kind, String label, Object... fields) {
         Entries spec = Entries.NONE.with("host", Values.text("host.real"));
         Address address = Address.of(kind, label);
-        SettingBlock block = new SettingBlock(SettingKind.of(address).orElseThrow());
+        SettingBlock block = new SettingBlock(SettingKinds.of(address).orElseThrow());
         for (Attribute attribute : block.schema().attributes()) {
             spec = spec.with(attribute.name(), attribute.defaultValue());
         }
         for (int index = 0; index < fields.length; index += 2) {
             spec = spec.with((String) fields[index], value(fields[index + 1]));
         }
-        if (SettingKind.of(address).orElseThrow().reportsEffect()) {
-            spec = spec.with("in_effect", Values.bool(true));
-        }
-        return new Resource(address, spec, new TreeSet<>(), "");
+        return new Resource(address, SettingKinds.of(address).orElseThrow().normalize(spec), new TreeSet<>(), "");
     }
 
     private static Value value(Object plain) {
@@ -86,12 +153,12 @@ final class SettingsOnHost implements AutoCloseable {
         };
     }
 
-    String exec(String line) {
+    public String exec(String line) {
         return host.exec(line);
     }
 
     /** Applies a setting, and checks that nothing differs afterward. */
-    void apply(Resource setting) throws Exception {
+    public void apply(Resource setting) throws Exception {
         Observed before = read(setting);
         run(type(setting)
                 .createSteps(
@@ -103,20 +170,20 @@ final class SettingsOnHost implements AutoCloseable {
                 .isEmpty();
     }
 
-    void remove(Resource setting) throws Exception {
+    public void remove(Resource setting) throws Exception {
         run(type(setting)
                 .deleteSteps(new Change.Delete(setting.address(), setting.spec(), "gone"), new StubPlanContext()));
         stored.remove(setting.address());
     }
 
     /** Makes a change by hand, expects the refresh to show it in the field, and repairs it. */
-    void driftAndRepair(Resource setting, String edit, String field) throws Exception {
+    public void driftAndRepair(Resource setting, String edit, String field) throws Exception {
         exec(edit);
         assertThat(differences(setting)).as("after %s", edit).anyMatch(difference -> difference.startsWith(field));
         apply(setting);
     }
 
-    void expectRefusal(Resource setting, String message) {
+    public void expectRefusal(Resource setting, String message) {
         assertThatThrownBy(() -> apply(setting)).isInstanceOf(UserError.class).hasMessageContaining(message);
     }
 
@@ -140,20 +207,12 @@ final class SettingsOnHost implements AutoCloseable {
 
     /** Returns what the host reports about a setting under a name, as the plan's checks get it. */
     List<String> reported(Resource setting, String name) throws Exception {
-        return SettingReadings.of(context)
-                .read(
-                        context,
-                        new RefreshTarget(
-                                setting.address(), Optional.of(setting.spec()), Optional.empty(), Entries.NONE),
-                        Address.parse("host.real"))
-                .getFirst()
-                .answer()
-                .all(name);
+        return facts(question(setting)).all(name);
     }
 
     Optional<Integer> repositoryFormat(String repository, String password) throws Exception {
         BackupSpec backup = BackupSpec.of(Values.textEntries(Map.of("repository", repository, "password", password)));
-        return BackupRepository.on(context, backup, Address.parse("host.real")).format(context);
+        return BackupRepository.on(context, backup, HOST).format(context);
     }
 
     private Observed read(Resource setting) throws InterruptedException {
@@ -175,7 +234,7 @@ final class SettingsOnHost implements AutoCloseable {
     }
 
     private static SettingType type(Resource setting) {
-        return new SettingType(SettingKind.of(setting.address()).orElseThrow());
+        return new SettingType(SettingKinds.of(setting.address()).orElseThrow());
     }
 
     @Override

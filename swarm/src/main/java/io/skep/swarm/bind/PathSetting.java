@@ -11,21 +11,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A {@code directory}, {@code file} or {@code mount} on one host, or the home of a {@code user}.
+ * A setting that puts something at a path on one host, or the home of a {@code user}.
  *
  * @param path empty if it is known only after apply
  * @param shared whether it mounts a file server
  */
 record PathSetting(Address address, Address host, Optional<BindPath> path, boolean shared) {
-    private static final List<String> KINDS = List.of(Kinds.MOUNT, Kinds.DIRECTORY, Kinds.FILE);
+    private static final List<String> KINDS =
+            List.of(Kinds.MOUNT, Kinds.DIRECTORY, Kinds.FILE, Kinds.DOWNLOAD, Kinds.LINK);
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
 
-    private record Fields(Optional<String> host, Optional<String> path, String device, Optional<String> name) {}
+    private record Fields(
+            Optional<String> host, Optional<String> path, String device, Optional<String> name, boolean absent) {}
 
     /** Returns the settings that exist after the plan. */
     static List<PathSetting> desired(PlanContext context) {
         return Stream.concat(KINDS.stream(), Stream.of(Kinds.USER))
                 .flatMap(kind -> context.desiredAddresses(kind).stream())
+                .filter(address ->
+                        !READER.read(context.spec(address).orElse(Entries.NONE)).absent())
                 .map(address -> of(address, context.spec(address).orElse(Entries.NONE)))
                 .toList();
     }

@@ -124,6 +124,13 @@ class MountOrderTest {
             assertThat(ssh(skep, "cat /etc/systemd/system/containerd.service.d/*"))
                     .contains("RequiresMountsFor");
             Files.writeString(mounts, mount.formatted("noatime"));
+            assertThat(skep.succeed("apply", "-auto-approve")).doesNotContain("another disk", "formatted");
+            assertThat(ssh(skep, disks)
+                            .replace("noatime,nofail", "defaults,nofail")
+                            .replace("noatime", "relatime"))
+                    .isEqualTo(before);
+
+            Files.writeString(mounts, mount.formatted("noatime").replace("/srv/disk", "/srv/second"));
             assertThat(skep.succeed("plan")).contains("Mount gets another disk", "Device will be formatted");
         } finally {
             lab.removeAll();

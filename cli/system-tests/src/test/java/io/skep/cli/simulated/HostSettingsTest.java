@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,55 @@ class HostSettingsTest {
     }
 
     @Test
+    void a_path_passes_between_kinds_as_it_is() throws IOException {
+        String path = "/etc/systemd/system/nap.service";
+        String file = "file \"nap\" { path = \"" + path + "\"  content = \"text\" }\nunit \"nap\" {}";
+        String unit = "unit \"nap\" { content = \"text\" }";
+        Fleet fleet = new Fleet(directory, file);
+        for (List<String> edit : List.of(List.of(file, unit), List.of(unit, file))) {
+            fleet.edit(edit.getFirst(), edit.getLast());
+            assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("Undo");
+            assertThat(fleet.world.file("m", path)).contains("text");
+            fleet.runSuccessfully("plan", "-detailed-exitcode");
+        }
+        fleet.edit(file, "");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(fleet.world.file("m", path)).isEmpty();
+    }
+
+    @Test
+    void a_file_that_is_only_created_keeps_its_content_and_may_have_lines() throws IOException {
+        Fleet fleet = new Fleet(directory, "# here");
+        fleet.world.write("m", "/conf", "CANARY\n");
+        fleet.edit("# here", """
+                file "seed" { path = "/conf"  content = "seed\\n"  create_only = true }
+                line "name" { path = "/conf"  match = "^name="  content = "name=${self.name}" }
+                """);
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("CANARY");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+        assertThat(fleet.world.file("m", "/conf")).contains("CANARY\nname=m\n");
+        assertThat(fleet.world.file("w-0", "/conf")).contains("seed\nname=w-0\n");
+    }
+
+    @Test
+    void spellings_with_one_meaning_change_nothing_and_a_script_that_cannot_run_draws_a_warning() throws IOException {
+        String plain = """
+                directory "d" { path = "/srv/media"  owner = "1000"  group = "1000" }
+                sysctl "s" { values = { "net.ipv4.conf.eth0/1.forwarding" = 1 } }
+                """;
+        Fleet fleet = new Fleet(directory, plain);
+        fleet.edit(plain, """
+                directory "d" { path = "/srv/media/"  owner = "1000:1000" }
+                sysctl "s" { values = { "net/ipv4/conf/eth0.1/forwarding" = 1 } }
+                # here
+                """);
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+
+        fleet.edit("# here", "file \"f\" { path = \"/job\"  content = \"#!/bin/sh\\r\\n\" }");
+        assertThat(fleet.runSuccessfully("validate")).contains("Windows line ends");
+    }
+
+    @Test
     void a_change_rolls_through_the_hosts_and_stops_at_a_failure() throws IOException {
         Fleet fleet = new Fleet(directory, "package \"tools\" { names = [\"jq\"] }");
         fleet.edit("\"jq\"", "\"rsync\"");
@@ -216,7 +266,7 @@ class HostSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             file "a" { path = "/a"  content = ""  mode = "0694" }                | "0694" in "mode" is not an octal mode
-            file "a" { path = "/a"  content = ""  owner = "a:b" }                | a group goes in "group"
+            file "a" { path = "/a"  content = ""  owner = "a:b"  group = "c" }                | a group goes in "group"
             file "a" { path = "/a/../b"  content = "" }                          | is not an absolute path
             file "a" { path = "/a" }                                             | Set exactly one of
             file "a" { path = "/a"  content_base64 = "%" }                       | not valid Base64
@@ -226,7 +276,15 @@ class HostSettingsTest {
             file "a" { path = "/a"  content = ""  hosts = ["role=boss"] }        | selects no hosts
             file "a" { path = "/a"  content = ""  hosts = [host.m.address] }     | must be known before apply
             directory "a" { path = "/etc/motd" }                                 | is also managed by directory.a
-            directory "a" { path = "/${self.name}/" }                            | "/w-0/" in "path"
+            directory "a" { path = "/${self.name}/.." }                          | "/w-0/.." in "path"
+            file "a" { path = "/a"  absent = true  content = "" }                | has no meaning with absent = true
+            package "a" { names = ["openssh-server"]  absent = true }            | that skep can do without
+            line "a" { path = "/etc/motd"  content = "b" }                       | edits this file too
+            line "a" { path = "/a"  content = "b"  match = "(" }                 | is not a regular expression
+            line "a" { path = "/a"  content = "b"  match = "^#?" }               | matches every line
+            line "a" { path = "/a"  content = self.address }                     | Set "match"
+            download "a" { path = "/a"  url = "https://a.test/a"  sha256 = "1" } | is not a SHA-256
+            unit "a" { content = "b" } file "a" { path = "/etc/systemd/system/a.service"  content = "" } | is also managed by
             mount "a" { path = "/a"  device = "sdb" }                            | is not a device's path
             mount "a" { path = "/a"  device = "10.0.0.5"  type = "nfs" }         | is not an export
             swap "a" { size = 1000 }                                             | whole number of MiB

@@ -10,13 +10,23 @@ final class SettingScenarios {
     /** One block of each kind, in a revision. */
     static final String EVERY_KIND = """
             package "tools" { names = ["jq", "tool%s"] }
+            package "held" { names = ["tool%s"]  hold = true }
+            package "gone" { names = ["old%s"]  absent = true }
+            group "team" { name = "group%s" }
+            user "gone" { name = "old%s"  absent = true }
             user "deploy" { sudo = true  groups = ["group%s"] }
             sysctl "search" { values = { "vm.key%s" = "1" } }
             swap "file" { size = "%sg"  hosts = ["role=worker"] }
             mount "data" { path = "/data%s"  device = "/dev/sdb" }
             directory "media" { path = "/srv/media"  owner = "deploy"  mode = "075%s" }
             file "agent" { path = "/etc/agent.conf"  content = "%s ${self.address}"  batch = 2 }
+            file "seed" { path = "/etc/seed"  content = "first\\n"  create_only = true }
+            file "gone" { path = "/etc/old%s"  absent = true }
+            download "tool" { path = "/opt/tool"  url = "https://tools.test/a"  sha256 = sha256("%s") }
+            link "current" { path = "/opt/current"  target = "release%s" }
+            line "revision" { path = "/etc/seed"  match = "^revision"  content = "revision %s" }
             unit "agent" { content = "%s" }
+            unit "masked" { name = "old%s"  masked = true }
             command "once" { check = ["test", "%s"]  run = ["true"]  depends_on = [file.agent] }
             """;
 

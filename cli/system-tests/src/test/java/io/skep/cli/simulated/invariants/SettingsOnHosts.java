@@ -18,14 +18,20 @@ public final class SettingsOnHosts implements Invariant {
             return Optional.empty();
         }
         TopologyShape shape = TopologyShape.parse(result.operation().argument());
+        String revision = shape.setting("host_settings");
         for (Map.Entry<String, String> host : shape.hosts().entrySet()) {
             if (!harness.world().has(host.getKey())) {
                 return Optional.of(host.getKey() + " does not exist");
             }
             Map<String, String> expected = Map.of(
-                    "/etc/systemd/system/agent.service", shape.setting("host_settings"),
-                    "/etc/limits", shape.setting("restarting_file"),
-                    "/etc/boot", host.getValue().equals("worker") ? shape.setting("rebooting_file") : "");
+                    "/etc/systemd/system/agent.service",
+                    revision,
+                    "/etc/seed",
+                    revision.isEmpty() ? "" : "first\nrevision " + revision + "\n",
+                    "/etc/limits",
+                    shape.setting("restarting_file"),
+                    "/etc/boot",
+                    host.getValue().equals("worker") ? shape.setting("rebooting_file") : "");
             for (Map.Entry<String, String> file : expected.entrySet()) {
                 String actual =
                         harness.world().file(host.getKey(), file.getKey()).orElse("");

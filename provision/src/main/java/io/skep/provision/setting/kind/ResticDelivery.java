@@ -1,4 +1,4 @@
-package io.skep.provision.setting;
+package io.skep.provision.setting.kind;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.AtomicFile;
@@ -9,7 +9,6 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.bundle.ResticArchive;
 import io.skep.provision.engine.installer.InstallerFile;
@@ -20,38 +19,29 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Brings the binary of a {@code restic} block to a host. skep unpacks it, because few hosts have bzip2, and keeps it, so that
  * only the first host downloads a URL.
  */
-record ResticDelivery(ApplyContext context, Address address, Entries spec) {
+record ResticDelivery(ApplyContext context, Address address, Address target, InstallerFile archive) {
 
     static final String UPLOAD = "/var/lib/skep/archives/restic";
 
     private static final ReentrantLock CACHE_LOCK = new ReentrantLock();
 
-    /** Does nothing if the host has the binary already. */
     void deliver() throws RemoteException, InterruptedException {
-        SettingSpec fields = SettingSpec.of(spec);
-        Connection host = context.connect(fields.hostAddress());
-        CommandResult state =
-                host.query(SettingCall.command(List.of(SettingCall.of(address, spec, SettingCall.READ, false)), false));
-        if (SettingCall.answers(state.stdout()).stream().noneMatch(answer -> answer.has("needs_binary"))) {
-            return;
-        }
-        InstallerFile archive = fields.archiveFile();
+        Connection host = context.connect(target);
         Path binary = context.dataDirectory().resolve("restic").resolve(archive.sha256());
         CACHE_LOCK.lockInterruptibly();
         try {
             if (!Files.isRegularFile(binary)) {
-                fetch(host, archive, binary);
+                fetch(host, binary);
             }
         } catch (IOException e) {
             throw new UserError(
-                    fields.hostAddress().label() + ": cannot use " + archive.location() + ": " + e.getMessage(),
+                    target.label() + ": cannot use " + archive.location() + ": " + e.getMessage(),
                     e,
                     NextStep.manual("Correct the archive of " + address.block() + "."));
         } finally {
@@ -61,8 +51,7 @@ record ResticDelivery(ApplyContext context, Address address, Entries spec) {
         host.upload(binary, UPLOAD);
     }
 
-    private void fetch(Connection host, InstallerFile archive, Path binary)
-            throws IOException, RemoteException, InterruptedException {
+    private void fetch(Connection host, Path binary) throws IOException, RemoteException, InterruptedException {
         if (archive.isUrl()) {
             context.progress("fetching " + archive.location());
             CommandResult result =

@@ -1,0 +1,113 @@
+package io.skep.provision.setting;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.Scripts;
+import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.Wording;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.UndoRecord;
+import io.skep.provision.ssh.auth.LoginRejectedException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A change that the host reverts unless skep logs in again.
+ *
+ * @param change what the host said when it made the change
+ */
+record SettingTrial(ApplyContext context, Connection host, String token, SettingFacts change) {
+
+    private static final String END = """
+            trial=/var/lib/skep/settings/trial
+            mkdir -p /run/skep-settings && exec 9> /run/skep-settings/lock && flock 9 || exit 1
+            [ "$(cat $trial/armed 2> /dev/null)" = "$2" ] || { ls -d "${trial%/*}"/undo-failed.*-"$2" 2> /dev/null | sed 's/^/=kept /'; exit 3; }
+            sh $trial/revert "$1"
+            """;
+
+    private static final int SECONDS = 60;
+    private static final int ALREADY_REVERTED = 3;
+    private static final int PARTLY_REVERTED = 4;
+
+    static Duration length() {
+        return TimeLimits.scale(Duration.ofSeconds(SECONDS));
+    }
+
+    /** Says what a revert has left, if the host reported one. */
+    static String outcome(SettingFacts facts) {
+        String lasting =
+                String.join(", and ", facts.all("lasting").stream().distinct().toList());
+        String failed =
+                facts.has("not_undone") ? " This failed: " + Wording.list(facts.all("not_undone"), 3, "; ") + "." : "";
+        if (facts.has("kept") || (!facts.has("undone") && facts.has("not_undone"))) {
+            return "The change could not be undone." + failed + " The host keeps the earlier files in "
+                    + facts.first("kept").orElse(UndoRecord.STORE + "trial") + ".";
+        } else if (!facts.has("undone")) {
+            return "";
+        } else if (!failed.isEmpty()) {
+            return "The earlier files are back, but the host does not run as before." + failed;
+        }
+        return lasting.isEmpty() ? "The change was undone." : Wording.sentence(lasting + "; the rest was undone");
+    }
+
+    /** The open connection proves nothing, because it has already logged in. */
+    void confirm(Address target, NextStep advice) throws RemoteException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                if (host.runOnNewConnection(end("finish")).isSuccess()) {
+                    return;
+                }
+                break;
+            } catch (RemoteException failure) {
+                // sshd refuses connections while it restarts, but it penalizes an address for each rejected login.
+                if (attempt == 3 || failure instanceof LoginRejectedException) {
+                    throw new UserError(
+                            target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
+                            failure,
+                            advice);
+                }
+                context.sleep(Duration.ofSeconds(attempt));
+            }
+        }
+        throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", true);
+    }
+
+    /** Reverts the trial through the open connection, or waits for the host's timer if that no longer works. */
+    private String revert() throws InterruptedException {
+        Backoff backoff = context.backoff(Duration.ofSeconds(SECONDS + 30), Duration.ofSeconds(15));
+        String lastError;
+        do {
+            try {
+                CommandResult result = host.run(end("revert"));
+                if (Set.of(0, ALREADY_REVERTED, PARTLY_REVERTED).contains(result.exitCode())) {
+                    Map<String, List<String>> said = new HashMap<>(change.values());
+                    said.putAll(Scripts.answers(result.stdout().lines()));
+                    if (result.exitCode() == ALREADY_REVERTED) {
+                        said.put("undone", List.of());
+                    }
+                    return outcome(new SettingFacts(0, said, List.of()));
+                }
+                lastError = "undoing it exited with " + result.exitCode();
+            } catch (RemoteException e) {
+                lastError = String.valueOf(e.getMessage());
+                context.progress("waiting for the host to undo the change");
+            }
+        } while (backoff.awaitNext());
+        return "The host's timer should have undone the change, but skep still cannot log in (" + lastError + ").";
+    }
+
+    private Command end(String function) {
+        return Command.mutating("sh", "-c", END, SettingScript.MARKER + "-trial", function, token);
+    }
+}

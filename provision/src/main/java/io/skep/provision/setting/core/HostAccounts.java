@@ -1,0 +1,116 @@
+package io.skep.provision.setting.core;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The users and groups that a host has reported. */
+public record HostAccounts(SettingFacts facts) {
+
+    /** The host's list of the accounts that skep removed, as {@code NAME:UID:GID}. Their files may still exist anywhere. */
+    private static final String RETIRED = "retired";
+
+    public record User(String name, long uid, long gid, String home, String shell) {}
+
+    public record Group(String name, long gid, List<String> members) {}
+
+    /**
+     * The IDs of an account that may be gone.
+     *
+     * @param name the account's name, or the path of a home
+     */
+    public record Former(String name, long uid, long gid) {}
+
+    private Stream<String[]> entries(String name, String pattern) {
+        return facts.all(name).stream().filter(line -> line.matches(pattern)).map(line -> line.split(":", -1));
+    }
+
+    public Stream<User> users() {
+        return entries("account", "[^:]+:[^:]*:\\d+:\\d+:[^:]*:[^:]*:[^:]*")
+                .map(fields -> new User(
+                        fields[0], Long.parseLong(fields[2]), Long.parseLong(fields[3]), fields[5], fields[6]));
+    }
+
+    public Stream<Group> groups() {
+        return entries("group", "[^:]+:[^:]*:\\d+:[^:]*")
+                .map(fields -> new Group(
+                        fields[0],
+                        Long.parseLong(fields[2]),
+                        fields[3].isEmpty() ? List.of() : List.of(fields[3].split(",", -1))));
+    }
+
+    public Stream<Former> former() {
+        return entries(RETIRED, "[^:]+:\\d+:\\d+")
+                .map(fields -> new Former(fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[2])));
+    }
+
+    public Optional<User> user(String name) {
+        return users().filter(user -> user.name().equals(name)).findFirst();
+    }
+
+    public Optional<User> user(long uid) {
+        return users().filter(user -> user.uid() == uid).findFirst();
+    }
+
+    public Optional<Group> group(String name) {
+        return groups().filter(group -> group.name().equals(name)).findFirst();
+    }
+
+    public Optional<Group> group(long gid) {
+        return groups().filter(group -> group.gid() == gid).findFirst();
+    }
+
+    /** Returns the accounts other than one that have a group, as their primary one or otherwise. */
+    public List<String> usersOf(Group group, String except) {
+        return Stream.concat(
+                        users().filter(user -> user.gid() == group.gid()).map(User::name), group.members().stream())
+                .filter(name -> !name.equals(except))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns an ID that no user or group has or had, from the end of the range at which {@code useradd} begins. */
+    public long freeId(boolean system) {
+        Set<Long> used = Stream.of(
+                        users().map(User::uid),
+                        groups().map(Group::gid),
+                        former().flatMap(ids -> Stream.of(ids.uid(), ids.gid())))
+                .flatMap(ids -> ids)
+                .collect(Collectors.toSet());
+        long least = limit("UID_MIN", 1000);
+        long most = limit("UID_MAX", 60_000);
+        long first = system
+                ? limit("SYS_UID_MAX", least - 1)
+                : used.stream()
+                        .filter(id -> id >= least && id < most)
+                        .mapToLong(id -> id + 1)
+                        .max()
+                        .orElse(least);
+        return LongStream.iterate(first, id -> system ? id - 1 : id + 1)
+                .filter(id -> !used.contains(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private long limit(String name, long otherwise) {
+        return facts.first("limit", name)
+                .filter(text -> text.matches("\\d{1,10}"))
+                .map(Long::valueOf)
+                .orElse(otherwise);
+    }
+
+    /** Keeps the IDs of an account that goes from any new one of another name. A group has the UID 0. */
+    public void retire(SettingChange change, String name, long uid, long gid) {
+        change.run(
+                "put_note",
+                RETIRED,
+                Stream.concat(
+                                facts.all(RETIRED).stream().filter(line -> !line.startsWith("/")),
+                                Stream.of(name + ":" + uid + ":" + gid))
+                        .distinct()
+                        .collect(Collectors.joining("\n", "", "\n")));
+    }
+}

@@ -1,0 +1,131 @@
+package io.skep.provision.setting.core;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a change concerns access to its host. Such a change is on trial until skep has logged in again, and SSH takes on
+ * its new configuration during that trial. Guarding every change would trip a host's limit on new connections.
+ */
+public final class LockoutGuard {
+
+    private static final String SSH_UNIT_FILE =
+            "/(etc|run|lib|usr/lib)/systemd/system/sshd?\\.(socket|service).*|/etc/(default/ssh|sysconfig/sshd|conf\\.d/sshd|init\\.d/sshd?|ssh/sshd_not_to_be_run)";
+    private static final Pattern LOGIN_PATH =
+            Pattern.compile("/etc|/home|/usr|/(etc|run)/nologin|/usr/local/bin/(sudo|sh|env)"
+                    + "|/etc/(passwd|shadow|group|nsswitch\\.conf|shells|environment)"
+                    + "|/etc/(ssh|sudo|pam|security|hosts|bash|ld\\.so|crypto-policies).*|(/usr)?/(s?bin|lib).*|"
+                    + SSH_UNIT_FILE);
+    private static final Pattern BOOT_PATH = Pattern.compile(
+            "/boot/.*|/etc/(fstab|crypttab|nftables\\.conf|default/grub.*|sysconfig/(network|ip6?tables|nftables).*"
+                    + "|(netplan|network|systemd/network|NetworkManager|iptables|ufw|firewalld|wireguard)/.*)");
+    private static final Pattern ACCESS_UNIT = Pattern.compile(
+            ".*(ssh|[nN]etwork|tables).*|(dropbear|netfilter|ufw|firewalld|fail2ban|sssd|wg-|tailscale|dhcpcd|wicked|connman).*");
+
+    /** The units of which one must start at boot, if one did before. */
+    private static final List<List<String>> FAMILIES = List.of(
+            List.of("SSH", "ssh.service", "ssh.socket", "sshd.service", "sshd.socket", "dropbear.service"),
+            List.of(
+                    "the network",
+                    "networking.service",
+                    "network.service",
+                    "systemd-networkd.service",
+                    "NetworkManager.service",
+                    "dhcpcd.service",
+                    "wicked.service",
+                    "connman.service"));
+
+    private final String home;
+    private final Set<String> harmless = new HashSet<>();
+    private boolean onTrial;
+    private boolean checksBoot;
+    private boolean checksSshd;
+    private String sshVerb = "";
+    private Optional<String> readAtBoot = Optional.empty();
+
+    LockoutGuard(SettingFacts facts, String login) {
+        home = new HostAccounts(facts).user(login).map(HostAccounts.User::home).orElse("/root");
+    }
+
+    public static boolean isAccessUnit(String unit) {
+        return ACCESS_UNIT.matcher(unit).matches();
+    }
+
+    public void requireTrial() {
+        onTrial = true;
+    }
+
+    /** Exempts a path of which the kind knows that it cannot affect skep's own login. */
+    public void exempt(String path) {
+        harmless.add(path);
+    }
+
+    public void touches(String path) {
+        if (harmless.contains(path)) {
+            return;
+        }
+        onTrial |= LOGIN_PATH.matcher(path).matches()
+                || (path + "/").startsWith(home + "/")
+                || home.startsWith(path + "/");
+        if (path.matches("/etc/(systemd/system|rc.\\.d|runlevels)/.*") && isAccessUnit(path)) {
+            onTrial = true;
+            checksBoot = true;
+        }
+        checksSshd |= path.matches("/etc/ssh/sshd_config.*");
+        if (path.matches(SSH_UNIT_FILE)) {
+            sshVerb = "restart";
+        } else if (checksSshd && sshVerb.isEmpty()) {
+            sshVerb = "reload";
+        }
+        if (BOOT_PATH.matcher(path).matches()) {
+            readAtBoot = Optional.of(path);
+        }
+    }
+
+    /** Notes that a unit may start or stop, now or at boot. */
+    public void controls(String unit) {
+        onTrial |= isAccessUnit(unit);
+        checksBoot |= isAccessUnit(unit);
+    }
+
+    /** Notes the units that restart after the change. Returns a warning if nothing reads the change during a trial. */
+    Optional<SettingChange.Warning> notifies(List<String> units) {
+        boolean tried = units.stream().anyMatch(LockoutGuard::isAccessUnit);
+        onTrial |= tried;
+        return readAtBoot
+                .filter(_ -> !tried)
+                .map(path -> atNextBoot(
+                        path + " takes effect at the next boot",
+                        "If a unit reads it, name that in \"restart\", so that the change goes on trial."));
+    }
+
+    public static SettingChange.Warning atNextBoot(String what, String hint) {
+        return new SettingChange.Warning(
+                "Change cannot be tried before the next boot", what + ", when no timer undoes a lockout.", hint);
+    }
+
+    void begin(SettingScript script, Duration trial) {
+        if (onTrial) {
+            script.run("guard", trial.toSeconds());
+        }
+        if (checksBoot) {
+            FAMILIES.forEach(family -> script.run("note_boot", family));
+        }
+    }
+
+    void end(SettingScript script) {
+        if (checksBoot) {
+            FAMILIES.forEach(family -> script.run("check_boot", family));
+        }
+        if (checksSshd) {
+            script.run("if_changed", "check_sshd");
+        }
+        if (!sshVerb.isEmpty()) {
+            script.run("if_changed", "refresh_ssh", sshVerb);
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package io.skep.provision.setting.core;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+
+/**
+ * The decision on how to apply or remove one setting: the actions for the host, and what the user must know about them. A plan
+ * shows the latter. A step decides again from fresh facts, because earlier steps have changed the host.
+ */
+public final class SettingChange {
+
+    public record Warning(String summary, String detail, String hint) {}
+
+    private final Address address;
+    private final Setting setting;
+    private final SettingFacts facts;
+    private final SettingIntent intent;
+    private final LockoutGuard guard;
+    private final SettingScript actions = new SettingScript();
+    private final Map<String, UndoRecord> records = new HashMap<>();
+    private final List<String> dropped = new ArrayList<>();
+    private final SequencedSet<String> refusals = new LinkedHashSet<>();
+    private final SequencedSet<String> missing = new LinkedHashSet<>();
+    private final SequencedSet<String> wanted = new LinkedHashSet<>();
+    private final SequencedSet<Warning> warnings = new LinkedHashSet<>();
+    private final SequencedSet<String> effects = new LinkedHashSet<>();
+    private boolean loses;
+    private boolean acts;
+
+    private SettingChange(Address address, Setting setting, SettingFacts facts, SettingIntent intent) {
+        this.address = address;
+        this.setting = facts.isSimulated() ? setting.simulated() : setting;
+        this.facts = facts;
+        this.intent = intent;
+        this.guard = new LockoutGuard(facts, intent.login());
+    }
+
+    public static SettingChange decide(
+            SettingKind kind, Address address, Entries spec, boolean remove, SettingFacts facts, SettingIntent intent) {
+        SettingChange change = new SettingChange(address, kind.read(address, spec), facts, intent);
+        SettingControls controls = SettingControls.of(spec);
+        intent.dropped().forEach(claim -> change.giveUp(kind, claim));
+        if (!remove) {
+            change.setting.claims().forEach(claim -> change.own(kind, claim));
+            // The step does not need them, because a later one may bring them.
+            controls.notified().stream()
+                    .filter(unit -> intent.phase() != SettingIntent.Phase.APPLY
+                            && !facts.unit(unit).loaded())
+                    .forEach(unit -> change.missing("unit " + unit));
+            change.setting.apply(change);
+        } else if (!change.dropped.isEmpty()) {
+            change.setting.remove(change);
+        }
+        if (change.acts) {
+            change.guard.notifies(controls.notified()).ifPresent(change.warnings::add);
+        }
+        return change;
+    }
+
+    private void own(SettingKind kind, String claim) {
+        UndoRecord record = record(setting.record(claim));
+        boolean arriving = intent.arriving().contains(claim);
+        if (!kind.has(SettingKind.Trait.OVERLAPS)) {
+            record.others(intent.owner(), arriving)
+                    .forEach((lineage, other) -> warnOfOwner(
+                            other + " manages " + claim + " too. Each apply sets its own values.", lineage));
+        }
+        record.own(intent.owner(), address.block(), arriving);
+    }
+
+    /** Only the last topology to leave restores what was there. */
+    private void giveUp(SettingKind kind, String claim) {
+        UndoRecord record = record(setting.record(claim));
+        SortedMap<String, String> others = record.others(intent.owner(), false);
+        record.disown(intent.owner());
+        if (others.isEmpty()) {
+            dropped.add(claim);
+            return;
+        }
+        String other = others.firstEntry().getValue();
+        tell((kind.has(SettingKind.Trait.SEVERAL) ? claim : "it") + " stays as it is, because " + other
+                + " manages it too");
+        warnOfOwner(claim + " is not undone, because " + other + " manages it too.", others.firstKey());
+    }
+
+    private void warnOfOwner(String detail, String lineage) {
+        warn(
+                "Another topology manages this setting",
+                detail,
+                "Keep it in one of them. If the other no longer has it, run on the host: "
+                        + UndoRecord.forgetCommand(lineage));
+    }
+
+    /** Returns whether a record of another kind is this topology's alone, and warns if not. */
+    boolean mayInherit(UndoRecord record) {
+        SortedMap<String, String> others = record.others(intent.owner(), false);
+        others.forEach((lineage, other) -> warnOfOwner(other + " manages the same file.", lineage));
+        return others.isEmpty();
+    }
+
+    public SettingFacts facts() {
+        return facts;
+    }
+
+    public SettingIntent intent() {
+        return intent;
+    }
+
+    public LockoutGuard guard() {
+        return guard;
+    }
+
+    public boolean keeps(String field) {
+        return intent.keeps(field);
+    }
+
+    /** Returns the claims to undo, which no block of any topology has any more. */
+    public List<String> dropped() {
+        return dropped;
+    }
+
+    public UndoRecord record(String name) {
+        return records.computeIfAbsent(name, _ -> new UndoRecord(name, facts, actions));
+    }
+
+    /** Returns the record of a setting that has one claim. */
+    public UndoRecord record() {
+        return record(setting.record(setting.claims().getFirst()));
+    }
+
+    /** Adds a call of a shell function that changes the host, and notes how to undo that. */
+    public void run(String function, Object... arguments) {
+        acts = true;
+        actions.run(function, arguments);
+    }
+
+    /** Deletes a temporary file however the change ends. */
+    public void tidy(String path) {
+        actions.run("tidy", "rm", "-f", path);
+    }
+
+    /** Replaces a file atomically. What {@code owner} leaves open stays as it is, or is root's with the default mode. */
+    public void write(String path, byte[] content, FileOwner owner, int defaultMode, String validate) {
+        makeParents(path, owner);
+        run("stage_content", path, Base64.getEncoder().encodeToString(content));
+        install(path, owner, defaultMode, validate);
+    }
+
+    /** Puts in place what the last action has staged. */
+    public void install(String path, FileOwner owner, int defaultMode, String validate) {
+        guard.touches(path);
+        run("install_file", path, owner.complete(facts.file(path).filter(HostFile::isRegular), defaultMode), validate);
+    }
+
+    public void delete(String path) {
+        if (facts.file(path).isPresent()) {
+            guard.touches(path);
+            run("delete_file", path);
+        }
+    }
+
+    /** Missing parents belong to root, except below a directory of the same owner, such as a home. */
+    public void makeParents(String path, FileOwner owner) {
+        Optional<String> ids = facts.first("parent", path)
+                .flatMap(parent -> facts.file(parent + "/."))
+                .filter(parent -> parent.uid() != 0 && owner.isOwnerOf(parent))
+                .map(parent -> parent.uid() + ":" + parent.gid());
+        run("make_directory", path.substring(0, path.lastIndexOf('/')), ids);
+    }
+
+    /** Deletes the empty directories that skep created for a path, beginning with {@code deepest}, and closes the record. */
+    public void closeWithDirectories(UndoRecord record, String deepest) {
+        List<String> listed = record.lines("directories");
+        if (record.exists()) {
+            record.close();
+            actions.run("remove_directories", deepest, listed);
+        }
+    }
+
+    /** Stops the plan or the step before anything changes. The reason is a sentence without its full stop. */
+    public void refuse(String reason) {
+        refusals.add(reason);
+    }
+
+    /** Names what must exist by the time of the step, as a noun and a name. A simulated host has everything. */
+    public void missing(String thing) {
+        if (!facts.isSimulated()) {
+            missing.add(thing);
+        }
+    }
+
+    /** Names what should exist, although the step succeeds without it. */
+    public void wants(String thing) {
+        if (!facts.isSimulated()) {
+            wanted.add(thing);
+        }
+    }
+
+    public void requireProgram(String name) {
+        if (!facts.has("program", name)) {
+            missing("program " + name);
+        }
+    }
+
+    public void warn(String summary, String detail, String hint) {
+        warn(new Warning(summary, detail, hint));
+    }
+
+    public void warn(Warning warning) {
+        warnings.add(warning);
+    }
+
+    /** Says what a removal does, for the plan's {@code on_removal}. */
+    public void tell(String effect) {
+        effects.add(effect);
+    }
+
+    /** Says what a removal deletes that skep did not write. */
+    public void lose(String effect) {
+        loses = true;
+        tell(effect);
+    }
+
+    public List<String> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    public List<String> missingThings() {
+        return List.copyOf(missing);
+    }
+
+    public List<String> wantedThings() {
+        return List.copyOf(wanted);
+    }
+
+    public List<Warning> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    public List<String> effects() {
+        return List.copyOf(effects);
+    }
+
+    public boolean losesContent() {
+        return loses;
+    }
+
+    /**
+     * Returns the transaction, unless there is nothing to do.
+     *
+     * @param markers what a change leaves for a later step to do
+     */
+    public Optional<Command> command(SettingKind kind, SettingControls controls, List<String> markers, Duration trial) {
+        if (actions.calls().isEmpty()) {
+            return Optional.empty();
+        }
+        String id = SettingScript.id(address, setting);
+        SettingScript all = new SettingScript();
+        guard.begin(all, trial);
+        all.calls().addAll(actions.calls());
+        guard.end(all);
+        if (acts) {
+            controls.reload()
+                    .forEach(unit -> all.run("if_changed", "refresh_unit", "reload", SettingControls.unit(unit)));
+            controls.restart().stream()
+                    .filter(unit -> !SettingControls.isEngineUnit(unit))
+                    .forEach(unit -> all.run("if_changed", "refresh_unit", "restart", SettingControls.unit(unit)));
+            markers.forEach(marker -> all.run("if_changed", "mark", id, marker));
+        }
+        return Optional.of(SettingScript.change(
+                setting, kind.keyword() + " " + id, all.calls(), kind.has(SettingKind.Trait.DETACHED)));
+    }
+}

@@ -1,0 +1,53 @@
+package io.skep.provision.setting.core;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Default;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a decision depends on besides the block and the host.
+ *
+ * @param kept the fields that {@code ignore_changes} leaves as they are on the host, with a parameter as {@code values.KEY}
+ * @param dropped the claims that no block of the topology has on this host any more
+ * @param arriving the claims that are new to the topology, although the host has a record of format 1, which names no owner
+ * @param differs the fields that the plan shows as changing; empty for a create, and in a saved plan of an earlier release
+ * @param sensitive whether the content is sensitive
+ * @param login the account that skep logs in with
+ */
+public record SettingIntent(
+        Phase phase,
+        List<String> kept,
+        List<String> dropped,
+        List<String> arriving,
+        Optional<List<String>> differs,
+        boolean sensitive,
+        String login,
+        Ownership owner) {
+
+    public enum Phase {
+        PLAN,
+        /** A plan in which the topology is known to remove the setting. */
+        LEAVING,
+        REFRESH_ONLY,
+        APPLY
+    }
+
+    private record Login(@Default("root") String user) {
+        static final SpecReader<Login> READER = SpecReader.of(Login.class);
+    }
+
+    public static String loginOf(Entries hostOutputs) {
+        return Login.READER.read(hostOutputs).user();
+    }
+
+    public SettingIntent withClaims(List<String> leaving, List<String> coming) {
+        return new SettingIntent(phase, kept, leaving, coming, differs, sensitive, login, owner);
+    }
+
+    public boolean keeps(String field) {
+        return kept.contains(field);
+    }
+}

@@ -1,0 +1,256 @@
+package io.skep.provision.setting.core;
+
+import static io.skep.provision.setting.core.SettingKind.CONTENT;
+import static io.skep.provision.setting.core.SettingKind.CONTENT_BASE64;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The values of one setting as a host has them. A field that is not set keeps its stored value. One that the host spells
+ * differently, such as a mode, keeps the stored or configured spelling while that still describes the host.
+ */
+public final class SettingObservation {
+
+    /** The difference of a setting whose host is right already, but whose record lacks what the block has come to name. */
+    public static final String RECORDED = "recorded";
+
+    private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
+
+    private final SettingKind kind;
+    private final RefreshTarget target;
+    private final List<Entries> read;
+    private final SettingFacts facts;
+    private final SettingIntent intent;
+    private final List<SettingChange.Warning> warnings = new ArrayList<>();
+    private Entries values;
+    private Entries changes = Entries.NONE;
+    private boolean unrecordedSharing;
+
+    /** Takes the specs that the facts are about as {@code read}, with the stored one first. */
+    public SettingObservation(
+            SettingKind kind, RefreshTarget target, List<Entries> read, SettingFacts facts, SettingIntent intent) {
+        this.kind = kind;
+        this.target = target;
+        this.read = read;
+        this.facts = facts;
+        this.intent = intent;
+        SortedMap<String, Value> known = new TreeMap<>(target.spec().entries());
+        known.values().removeIf(value -> !OpaqueValues.origins(List.of(value)).isEmpty());
+        this.values = new Entries(known);
+    }
+
+    /** Also finds a secret that is an input of a value that is not known yet. */
+    public static boolean isSensitive(Value value) {
+        return OpaqueValues.containsSecret(value)
+                || OpaqueValues.leaves(value)
+                        .anyMatch(leaf -> leaf instanceof Value.Later later
+                                && isSensitive(later.source().captured()));
+    }
+
+    /** Returns the content in a spec, if it is known and valid. */
+    public static Optional<byte[]> bytes(Optional<String> content, Optional<String> base64) {
+        try {
+            return content.map(text -> text.getBytes(UTF_8))
+                    .or(() -> base64.map(text -> Base64.getDecoder().decode(text.replaceAll("\\s", ""))));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<byte[]> bytes(Entries spec, String field) {
+        Optional<String> text = Values.revealed(spec.get(field)) instanceof Value.Text(String known)
+                ? Optional.of(known)
+                : Optional.empty();
+        return field.equals(CONTENT) ? bytes(text, Optional.empty()) : bytes(Optional.empty(), text);
+    }
+
+    public SettingFacts facts() {
+        return facts;
+    }
+
+    public SettingIntent intent() {
+        return intent;
+    }
+
+    /** Returns the observed setting, and then the desired one unless that is about something else. */
+    public <T extends Setting> List<T> settings(Class<T> type) {
+        List<T> forms = read.stream()
+                .flatMap(spec -> form(Optional.of(spec), type).stream())
+                .toList();
+        return forms.stream()
+                .filter(form -> form.subject().equals(forms.getFirst().subject()))
+                .toList();
+    }
+
+    public boolean isStored() {
+        return target.stored().isPresent();
+    }
+
+    /** Returns the desired setting, if the facts are about it too. */
+    public <T extends Setting> Optional<T> desired(Class<T> type) {
+        return form(target.desired().filter(read::contains), type);
+    }
+
+    private <T> Optional<T> form(Optional<Entries> spec, Class<T> type) {
+        return spec.map(known -> kind.read(target.address(), known))
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    /** Returns a field as it is configured, in a form that a plan can show. */
+    public Value configured(String field) {
+        Value value = target.desired().orElse(Entries.NONE).get(field);
+        return OpaqueValues.containsUnknown(value) ? Values.text("(known after apply)") : value;
+    }
+
+    /** Sets a field if it is managed, in the spelling of the first spec that describes the host. */
+    public void set(String field, Value observed, Predicate<Entries> describesHost) {
+        List<Entries> managing =
+                specs().filter(spec -> spec.entries().containsKey(field)).toList();
+        if (!managing.isEmpty()) {
+            values = values.with(
+                    field,
+                    managing.stream()
+                            .filter(spec -> !OpaqueValues.containsUnknown(spec.get(field)) && describesHost.test(spec))
+                            .findFirst()
+                            .map(spec -> Values.revealed(spec.get(field)))
+                            .orElse(observed));
+        }
+    }
+
+    public void set(String field, Value observed) {
+        set(field, observed, _ -> false);
+    }
+
+    public void setText(String field, String observed, Predicate<String> describesHost) {
+        set(
+                field,
+                Values.text(observed),
+                spec -> spec.get(field) instanceof Value.Text(String text) && describesHost.test(text));
+    }
+
+    /** Sets a field that may be sensitive. */
+    public void setHidden(String field, String observed) {
+        set(field, hide(Values.text(observed)));
+    }
+
+    public void setInEffect(boolean inEffect) {
+        values = values.with(SettingKind.IN_EFFECT, Values.bool(inEffect));
+    }
+
+    /** Shows a difference that no field has, and so makes the plan change the setting. */
+    public void change(String name, Value before, Value after) {
+        if (target.desired().isPresent()) {
+            changes = changes.with(name, new Value.Items(List.of(before, after)));
+        }
+    }
+
+    /** Shows that something will become true. */
+    public void willBe(String name) {
+        change(name, Values.bool(false), Values.bool(true));
+    }
+
+    /** Shows what must be absent, if it is there. */
+    public void setFound(Optional<Value> found) {
+        setInEffect(found.isEmpty());
+        found.ifPresent(value -> change("found", value, Value.NOTHING));
+    }
+
+    /** Warns in every plan, even one that changes nothing. */
+    public void warn(String summary, String detail, String hint) {
+        warnings.add(new SettingChange.Warning(summary, detail, hint));
+    }
+
+    /** Sets both fields of a file's content. That of a foreign file is not shown. */
+    void setContent(Optional<HostFile> file, boolean isForeign) {
+        for (String field : List.of(CONTENT, CONTENT_BASE64)) {
+            set(
+                    field,
+                    content(file, field, isForeign),
+                    spec -> bytes(spec, field)
+                            .map(HostFile::fingerprintOf)
+                            .equals(Optional.of(HostFile.fingerprintOf(file))));
+            values = values.with(field, hide(values.get(field)));
+        }
+    }
+
+    /** Returns a file's content as the field would give it, or else a description. */
+    public Value content(Optional<HostFile> file, String field, boolean isForeign) {
+        Optional<byte[]> known = specs().flatMap(
+                        spec -> Stream.of(CONTENT, CONTENT_BASE64).flatMap(each -> bytes(spec, each).stream()))
+                .filter(bytes -> HostFile.fingerprintOf(bytes).equals(HostFile.fingerprintOf(file)))
+                .findFirst();
+        if (known.isEmpty() && isForeign && file.filter(HostFile::isRegular).isPresent()) {
+            return Values.text("(content that skep did not write)");
+        }
+        return Values.text(known.or(() -> file.flatMap(HostFile::content))
+                .map(bytes -> {
+                    if (field.equals(CONTENT_BASE64)) {
+                        return Base64.getEncoder().encodeToString(bytes);
+                    }
+                    String text = new String(bytes, UTF_8);
+                    return Arrays.equals(bytes, text.getBytes(UTF_8))
+                            ? text
+                            : "(" + bytes.length + " bytes that are not UTF-8)";
+                })
+                .orElseGet(() -> file.map(HostFile::describe).orElse("(no file)")));
+    }
+
+    /** What the host has is sensitive if any content is or was. */
+    public Value hide(Value content) {
+        return content instanceof Value.Text && specs().anyMatch(SettingObservation::isSensitive)
+                ? new Value.Secret(content, OBSERVED)
+                : content;
+    }
+
+    /** Release 0.3.0 copied ignored content into the state, so only what the topology has is safe to show. */
+    public void hideStoredContent() {
+        for (String field : List.of(CONTENT, CONTENT_BASE64)) {
+            if (values.get(field) instanceof Value.Text content
+                    && !content.text().isEmpty()
+                    && !content.equals(target.desired().orElse(Entries.NONE).get(field))) {
+                values = values.with(field, new Value.Secret(content, OBSERVED));
+            }
+        }
+    }
+
+    void noteUnrecordedSharing() {
+        unrecordedSharing = true;
+    }
+
+    /** Returns whether the content is ignored, although the host's record does not say so yet. */
+    public boolean hasUnrecordedSharing() {
+        return unrecordedSharing;
+    }
+
+    public Entries values() {
+        return values;
+    }
+
+    /** Returns the further differences, each as a list of before and after. */
+    public Entries changes() {
+        return changes;
+    }
+
+    public List<SettingChange.Warning> warnings() {
+        return warnings;
+    }
+
+    private Stream<Entries> specs() {
+        return Stream.concat(target.stored().stream(), target.desired().stream());
+    }
+}

@@ -1,0 +1,178 @@
+package io.skep.provision.setting.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Scripts;
+import io.skep.plans.resource.Address;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Calls of shell functions for one setting, which read facts or make changes. May hold secrets. */
+public final class SettingScript {
+
+    /** The shell's name, by which a process list and a simulated host recognize the scripts. */
+    public static final String MARKER = "skep-settings";
+
+    /** Stands for a line break inside single quotes, so that each call is one line. */
+    private static final String BREAK = "'\"$nl\"'";
+
+    private static final String START = "( # call\n";
+    private static final String FINISH = ") 2>&1\nstatus=$?\nprintf '\\n" + SettingFacts.END + "%s\\n' $status\n";
+    private static final Duration USUAL = Duration.ofMinutes(5);
+    private static final Duration LONG = Duration.ofMinutes(40);
+    private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
+
+    private final List<List<String>> calls = new ArrayList<>();
+
+    /** What a host is asked about one setting. Equal queries get one answer. */
+    public record Query(String functions, List<List<String>> calls, Duration extraTime) {
+
+        /** Asks about the stored and the desired form of a setting at once. Facts are keyed by path or name, so they do not mix. */
+        public static Query of(
+                Address address, List<Setting> settings, SettingControls controls, SettingIntent intent) {
+            SettingScript script = new SettingScript();
+            script.run("say_host", id(address, settings.getFirst()));
+            script.account(intent.login());
+            controls.notified().forEach(script::unit);
+            for (Setting setting : settings) {
+                Stream.concat(setting.claims().stream(), intent.dropped().stream())
+                        .forEach(claim -> script.record(setting.record(claim)));
+                setting.inherits().forEach(script::record);
+                setting.query(script, intent);
+            }
+            return new Query(
+                    settings.getFirst().script(),
+                    script.calls.stream().distinct().toList(),
+                    settings.getFirst().extraTime());
+        }
+
+        @Override
+        public String toString() {
+            return "a query of " + calls.size() + " calls";
+        }
+    }
+
+    /** Adds a call. A collection stands for its items, and an empty {@link Optional} for an empty argument. */
+    public SettingScript run(String function, Object... arguments) {
+        calls.add(Stream.concat(Stream.of(function), Stream.of(arguments).flatMap(argument -> switch (argument) {
+                    case Collection<?> items -> items.stream().map(Object::toString);
+                    case Optional<?> optional ->
+                        Stream.of(optional.map(Object::toString).orElse(""));
+                    default -> Stream.of(argument.toString());
+                }))
+                .toList());
+        return this;
+    }
+
+    public SettingScript record(String name) {
+        return run("say_record", name);
+    }
+
+    public SettingScript unit(String name) {
+        return run("say_unit", name);
+    }
+
+    public SettingScript account(String name) {
+        return run("say_account", name);
+    }
+
+    public SettingScript program(String name) {
+        return run("say_program", name);
+    }
+
+    List<List<String>> calls() {
+        return calls;
+    }
+
+    /** Returns the name under which a host remembers a path or a name. Part of the records' format. */
+    public static String digest(String text) {
+        return Sha256.hex(text).substring(0, 16);
+    }
+
+    public static String id(Address address, Setting setting) {
+        return digest(setting.subject().orElse(address.toString()));
+    }
+
+    /** Returns a script from a class's package. */
+    public static String load(Class<?> owner, String name) {
+        return SCRIPTS.computeIfAbsent(owner.getPackageName() + "/" + name, _ -> Scripts.load(owner, name));
+    }
+
+    /** Returns one command that answers all queries. They are in its input, which no process list shows. */
+    public static Command read(List<Query> queries) {
+        StringBuilder text = new StringBuilder(core("facts"));
+        queries.stream().map(Query::functions).distinct().forEach(text::append);
+        queries.forEach(query -> text.append(START + "set -e\n" + format(query.calls()) + FINISH));
+        return withInput(Command.readOnly("sh", "-s", MARKER), text.toString())
+                .withTimeout(queries.stream().map(Query::extraTime).reduce(USUAL, Duration::plus));
+    }
+
+    /** Returns a command that first waits for any change that a killed run has left running, or on trial. */
+    public static Command settleAndRead(Query query) {
+        String text = core("facts") + core("transaction") + query.functions() + START + "settle\nset -e\n"
+                + format(query.calls()) + FINISH;
+        return withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(LONG);
+    }
+
+    /** Returns the command that makes a change. Unless it is to run detached, the actions are in its input. */
+    static Command change(Setting setting, String subject, List<List<String>> actions, boolean detached) {
+        String library = core("facts") + core("transaction") + core("files") + core("units") + setting.script();
+        String text = "library=" + Command.singleQuote(library) + "\neval \"$library\"\n" + START + "actions() {\n"
+                + format(actions) + "}\nchange " + Command.singleQuote(subject) + "\n" + FINISH + "exit $status\n";
+        return detached
+                ? Command.mutating("sh", "-c", "{\n" + text + "} < /dev/null\n", MARKER)
+                        .withTimeout(LONG)
+                : withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(USUAL.plus(setting.extraTime()));
+    }
+
+    /** The braces make the shell read everything before it runs anything, in case the input is cut short. */
+    private static Command withInput(Command shell, String text) {
+        return shell.withInput(("{\n" + text + "} < /dev/null\n").getBytes(UTF_8));
+    }
+
+    private static String core(String name) {
+        return load(SettingScript.class, name + ".sh");
+    }
+
+    /** Each value reaches the shell only in quotes. */
+    private static String format(List<List<String>> calls) {
+        return calls.stream()
+                .map(call -> call.stream()
+                        .map(word -> Command.singleQuote(word).replace("\n", BREAK))
+                        .collect(Collectors.joining(" ", "", "\n")))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the calls for each setting in one of this class's commands. */
+    public static List<List<List<String>>> parse(Command command) {
+        String script = command.input()
+                .map(bytes -> new String(bytes, UTF_8))
+                .orElseGet(() -> command.line().replace("'\\''", "'"));
+        return Stream.of(script.split("\n\\( # call\n", -1))
+                .skip(1)
+                .map(text -> Stream.of(text.split("\n", -1))
+                        .filter(line -> line.startsWith("'"))
+                        .map(SettingScript::words)
+                        .toList())
+                .toList();
+    }
+
+    /** NUL stands for a quote meanwhile, because no argument can hold one. */
+    private static List<String> words(String line) {
+        String plain = line.replace("'\\''", "\0").replace(BREAK, "\n");
+        String[] parts = plain.split("'", -1);
+        return IntStream.range(0, parts.length / 2)
+                .mapToObj(index -> parts[2 * index + 1].replace('\0', '\''))
+                .toList();
+    }
+}

@@ -1,0 +1,192 @@
+package io.skep.provision.setting.core;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.resource.Address;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a host remembers about one thing that skep has touched: a directory of notes, which say how to put it back. Beside it, one
+ * file for each topology that manages the thing names that topology and its block. An edit adds the action that makes it.
+ *
+ * <p>Format 1, of release 0.3.0, has no owners. Format 2 has the note {@code format}, and otherwise only adds notes.
+ */
+public final class UndoRecord {
+
+    public static final String STORE = "/var/lib/skep/settings/";
+
+    private static final String FORMAT = "format";
+    private static final String OWNER = "owner.";
+
+    /** Stands for the topology that wrote a record of format 1, once another has joined it. */
+    private static final String UNKNOWN = "unknown";
+
+    private final String name;
+    private final SettingScript actions;
+    private final SortedMap<String, List<String>> notes = new TreeMap<>();
+    private final SortedMap<String, String> owners = new TreeMap<>();
+    private boolean exists;
+
+    UndoRecord(String name, SettingFacts facts, SettingScript actions) {
+        this.name = name;
+        this.actions = actions;
+        exists = facts.has("record", name);
+        for (String note : facts.all("note", name)) {
+            List<String> lines = facts.all("line", path(note));
+            if (note.startsWith(OWNER)) {
+                owners.put(note.substring(OWNER.length()), String.join(" ", lines));
+            } else {
+                notes.put(note, lines);
+            }
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public String path(String note) {
+        return name + "/" + note;
+    }
+
+    public boolean exists() {
+        return exists;
+    }
+
+    public boolean isFormatOne() {
+        return exists && !has(FORMAT);
+    }
+
+    public boolean has(String note) {
+        return notes.containsKey(note);
+    }
+
+    /** Returns a note's lines that are not blank. */
+    public List<String> lines(String note) {
+        return notes.getOrDefault(note, List.of()).stream()
+                .filter(line -> !line.isBlank())
+                .toList();
+    }
+
+    public String text(String note) {
+        return String.join("\n", lines(note));
+    }
+
+    /** Creates the record. Returns false if it exists. */
+    public boolean open() {
+        if (exists) {
+            return false;
+        }
+        exists = true;
+        actions.run("open_record", name);
+        put(FORMAT, "2");
+        return true;
+    }
+
+    public void put(String note, String... lines) {
+        put(note, List.of(lines));
+    }
+
+    public void put(String note, List<String> lines) {
+        open();
+        if (!has(note) || !lines(note).equals(lines)) {
+            notes.put(note, List.copyOf(lines));
+            actions.run("put_note", path(note), lines.isEmpty() ? "" : String.join("\n", lines) + "\n");
+        }
+    }
+
+    /** Has a shell function write a note, from what skep does not have. */
+    public void putOnHost(String note, String function, Object... arguments) {
+        open();
+        notes.put(note, List.of());
+        actions.run(function, arguments);
+    }
+
+    public void add(String note, String line) {
+        put(
+                note,
+                Stream.concat(lines(note).stream(), Stream.of(line)).distinct().toList());
+    }
+
+    public void remove(String note) {
+        if (notes.remove(note) != null) {
+            actions.run("drop_note", path(note));
+        }
+    }
+
+    /** Moves a note here from another record, if that has it. */
+    void take(UndoRecord other, String note) {
+        List<String> lines = other.notes.remove(note);
+        if (lines != null) {
+            open();
+            notes.put(note, lines);
+            actions.run("move_note", other.path(note), path(note));
+        }
+    }
+
+    public void close() {
+        if (exists) {
+            exists = false;
+            notes.clear();
+            actions.run("drop_note", name);
+        }
+    }
+
+    public boolean isOwnedBy(Ownership topology) {
+        return owners.containsKey(topology.lineage());
+    }
+
+    /** Returns whether some topology manages the thing, and the host does not say which. */
+    public boolean isAnonymous() {
+        return isFormatOne() && owners.isEmpty();
+    }
+
+    /**
+     * Describes the other topologies that manage the thing, by lineage.
+     *
+     * @param arriving whether the thing is new to this topology, so that it cannot be the unknown one
+     */
+    SortedMap<String, String> others(Ownership topology, boolean arriving) {
+        SortedMap<String, String> others = new TreeMap<>(owners);
+        others.remove(topology.lineage());
+        if (arriving && isAnonymous()) {
+            others.put(UNKNOWN, "");
+        } else if (!arriving && !isOwnedBy(topology)) {
+            others.remove(UNKNOWN);
+        }
+        others.replaceAll((lineage, text) -> lineage.equals(UNKNOWN) ? "another topology" : text);
+        return others;
+    }
+
+    void own(Ownership topology, Address block, boolean arriving) {
+        if (arriving && isAnonymous()) {
+            setOwner(UNKNOWN, "");
+        } else if (!arriving && !isOwnedBy(topology)) {
+            dropOwner(UNKNOWN);
+        }
+        setOwner(topology.lineage(), block + " of the topology " + topology.topology());
+    }
+
+    void disown(Ownership topology) {
+        dropOwner(isOwnedBy(topology) ? topology.lineage() : UNKNOWN);
+    }
+
+    private void setOwner(String lineage, String text) {
+        if (!text.equals(owners.put(lineage, text))) {
+            actions.run("put_note", name + "." + OWNER + lineage, text + "\n");
+        }
+    }
+
+    private void dropOwner(String lineage) {
+        if (owners.remove(lineage) != null) {
+            actions.run("drop_note", name + "." + OWNER + lineage);
+        }
+    }
+
+    /** Returns the command that makes a host forget a topology that is gone. */
+    static String forgetCommand(String lineage) {
+        return "sudo find " + STORE + " -name '*." + OWNER + lineage + "' -delete";
+    }
+}

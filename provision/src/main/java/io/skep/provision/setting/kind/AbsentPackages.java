@@ -1,0 +1,129 @@
+package io.skep.provision.setting.kind;
+
+import static io.skep.provision.setting.kind.PackageSetting.runFor;
+import static io.skep.provision.setting.kind.PackageSetting.with;
+
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.core.SettingScript;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Packages that must not be installed. One has a record only if skep uninstalled it. */
+record AbsentPackages(List<String> names) implements Setting {
+
+    private static final String ABSENT = "=absent";
+
+    @Override
+    public List<String> claims() {
+        return names.stream().map(name -> name + ABSENT).toList();
+    }
+
+    @Override
+    public String record(String claim) {
+        return "package/" + claim;
+    }
+
+    private String automaticRecord(String name) {
+        return record(name + ABSENT + PackageSetting.AUTOMATIC);
+    }
+
+    private static List<String> namesIn(List<String> claims) {
+        return claims.stream()
+                .filter(claim -> claim.endsWith(ABSENT))
+                .map(claim -> claim.replace(ABSENT, ""))
+                .toList();
+    }
+
+    @Override
+    public String script() {
+        return PackageSetting.functions();
+    }
+
+    @Override
+    public void validate(SettingProblems problems) {
+        PackageSetting.checkNames(problems, names);
+        problems.exclude("absent = true", "repository", "hold");
+        problems.match(
+                "names",
+                names.stream(),
+                "(?!(sudo|openssh|openssh-server|dropbear)$).*",
+                "a package that skep can do without");
+    }
+
+    @Override
+    public void query(SettingScript script, SettingIntent intent) {
+        List<String> all = Stream.concat(names.stream(), namesIn(intent.dropped()).stream())
+                .distinct()
+                .toList();
+        script.run("say_packages", all);
+        all.forEach(name -> script.record(automaticRecord(name)));
+        if (intent.phase() == SettingIntent.Phase.PLAN) {
+            script.run("say_dependents", SettingScript.digest(names.toString()), names);
+        }
+    }
+
+    @Override
+    public boolean observe(SettingObservation seen) {
+        List<String> installed = with(
+                seen.facts(), "installed", seen.settings(AbsentPackages.class).getLast().names);
+        seen.setFound(installed.isEmpty() ? Optional.empty() : Optional.of(Values.texts(installed)));
+        return true;
+    }
+
+    @Override
+    public void apply(SettingChange change) {
+        SettingFacts facts = change.facts();
+        List<String> installed = with(facts, "installed", names);
+        with(facts, "held", installed).forEach(name -> change.refuse(name + " is held"));
+        List<String> dependents = facts.all("dependent", SettingScript.digest(names.toString()));
+        if (!dependents.isEmpty()) {
+            change.warn(
+                    "Other packages need an absent one",
+                    "the step fails while " + Wording.list(dependents, 8) + " stay installed.",
+                    "Add them to \"names\", unless this plan removes them.");
+        }
+        runFor(
+                change,
+                Stream.concat(
+                                installed.stream().map(name -> record(name + ABSENT)),
+                                with(facts, "automatic", installed).stream().map(this::automaticRecord))
+                        .toList(),
+                "keep_records");
+        if (!installed.isEmpty()) {
+            change.guard().requireTrial();
+        }
+        runFor(change, installed, "undo", "install_packages");
+        runFor(change, installed, "remove_packages");
+        remove(change);
+    }
+
+    @Override
+    public void remove(SettingChange change) {
+        List<String> dropped = namesIn(change.dropped());
+        List<String> returning = dropped.stream()
+                .filter(name -> change.record(record(name + ABSENT)).exists()
+                        && !change.facts().all("installed").contains(name))
+                .toList();
+        returning.forEach(name -> change.tell(name + " is installed again"));
+        runFor(change, returning, "install_packages");
+        runFor(
+                change,
+                returning.stream()
+                        .filter(name -> change.record(automaticRecord(name)).exists())
+                        .toList(),
+                "mark_packages",
+                "auto");
+        for (String name : dropped) {
+            change.record(record(name + ABSENT)).close();
+            change.record(automaticRecord(name)).close();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.skep.provision.setting.kind;
+
+import static io.skep.plans.schema.Attribute.required;
+import static io.skep.provision.setting.core.SettingKind.TEXT;
+
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Schema;
+import io.skep.provision.setting.core.AssumedSetting;
+import io.skep.provision.setting.core.ClaimedFile;
+import io.skep.provision.setting.core.FileOwner;
+import io.skep.provision.setting.core.HostFile;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.core.SettingScript;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A file that the host fetches. Its checksum stands for its content, so neither a plan nor the state holds that. */
+record DownloadSetting(
+        @Override Optional<String> path,
+        Optional<String> url,
+        Optional<String> sha256,
+        Optional<String> owner,
+        Optional<String> group,
+        Optional<String> mode)
+        implements Setting {
+
+    static final SettingKind KIND = SettingKind.of(
+                    Kinds.DOWNLOAD,
+                    "downloads",
+                    DownloadSetting.class,
+                    Schema.of(
+                                    required("path", TEXT, "The file. Missing parents are created.")
+                                            .replacing(),
+                                    required("url", TEXT, "Where the host fetches it, with curl or wget."),
+                                    required(
+                                            "sha256",
+                                            TEXT,
+                                            "Its checksum. The host fetches it if the file has another."))
+                            .withAttributes(FileOwner.fields("\"0644\"")),
+                    Trait.DETACHED)
+            .normalizedBy(FileOwner::normalize)
+            .controlledBy("url");
+
+    private ClaimedFile file() {
+        return ClaimedFile.at(path.orElseThrow());
+    }
+
+    private FileOwner ownership() {
+        return new FileOwner(owner, group, mode);
+    }
+
+    @Override
+    public String record(String claim) {
+        return ClaimedFile.at(claim).record();
+    }
+
+    @Override
+    public String script() {
+        return SettingScript.load(DownloadSetting.class, "download.sh");
+    }
+
+    @Override
+    public void validate(SettingProblems problems) {
+        ownership().validate(problems);
+        problems.match("url", url.stream(), PackageRepository.URL, "a URL without credentials");
+        problems.match("sha256", sha256.stream(), "\\p{XDigit}{64}", "a SHA-256 checksum of 64 hexadecimal digits");
+    }
+
+    @Override
+    public void query(SettingScript script, SettingIntent intent) {
+        file().query(script);
+        ownership().query(script, file().path());
+        script.program("curl").program("wget");
+    }
+
+    @Override
+    public boolean observe(SettingObservation seen) {
+        Optional<HostFile> found = seen.facts().file(file().path());
+        found.ifPresent(present -> {
+            String digest = present.isRegular() ? present.fingerprint().split(" ", 2)[0] : present.describe();
+            seen.setText("sha256", digest, digest::equalsIgnoreCase);
+            FileOwner.observe(seen, present);
+        });
+        return found.isPresent();
+    }
+
+    @Override
+    public void apply(SettingChange change) {
+        String there = file().path();
+        Optional<HostFile> found = change.facts().file(there);
+        FileOwner wanted = ownership().unlessKept(change, found);
+        String digest = sha256.orElse("").toLowerCase(Locale.ROOT);
+        ownership().check(change, there);
+        if (!file().claim(change)) {
+            return;
+        }
+        if ((found.isEmpty() || !change.keeps("sha256")) && file().settleOn(change, HostFile.withDigest(digest))) {
+            if (!change.facts().has("program", "wget")) {
+                change.requireProgram("curl");
+            }
+            change.makeParents(there, wanted);
+            change.run("stage_download", there, url, digest);
+            change.install(there, wanted, 0644, "");
+        } else if (found.filter(HostFile::isRegular).isPresent()) {
+            wanted.set(change, there, 0644);
+        }
+    }
+
+    @Override
+    public void remove(SettingChange change) {
+        file().remove(change, Optional.empty());
+    }
+
+    @Override
+    public List<String> needs() {
+        return ownership().accounts();
+    }
+
+    @Override
+    public boolean provides(String thing) {
+        return FileSetting.providesPath(path, thing);
+    }
+
+    @Override
+    public Setting simulated() {
+        return AssumedSetting.at(this, path, "");
+    }
+}

@@ -1,0 +1,87 @@
+package io.skep.provision.setting.kind;
+
+import io.skep.provision.setting.core.HostText;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.UndoRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The lines of {@code /etc/fstab} for one mount point or swap file. A record has the note {@code fstab} with those that were there
+ * before skep's, and {@code entry} with skep's own.
+ *
+ * @param indexes the lines whose field is the path
+ */
+record FstabEntry(HostText text, List<Integer> indexes) {
+
+    static final String PATH = "/etc/fstab";
+    static final String ENTRY = "entry";
+    static final String EARLIER = "fstab";
+
+    static FstabEntry of(SettingFacts facts, int field, String path) {
+        HostText text = HostText.of(facts, PATH);
+        return new FstabEntry(
+                text,
+                text.find(line -> !line.strip().startsWith("#")
+                        && DirectorySetting.withoutTrailingSlash(field(line, field))
+                                .equals(escape(path))));
+    }
+
+    static String escape(String text) {
+        return text.replace("\\", "\\134").replace(" ", "\\040");
+    }
+
+    /** Returns a line's field by its index, or an empty text. */
+    static String field(String line, int index) {
+        String[] fields = line.strip().split("\\s+", -1);
+        return index < fields.length ? fields[index] : "";
+    }
+
+    static boolean isManagedWhole(Setting other) {
+        return other.holds().contains("path " + PATH);
+    }
+
+    List<String> lines() {
+        return indexes.stream()
+                .map(index -> HostText.decode(text.raw().get(index)))
+                .toList();
+    }
+
+    Optional<String> last() {
+        return lines().stream().reduce((_, later) -> later);
+    }
+
+    boolean isRecorded(UndoRecord record) {
+        return !indexes.isEmpty() && lines().equals(record.lines(ENTRY));
+    }
+
+    void set(SettingChange change, UndoRecord record, String entry) {
+        keepEarlier(record);
+        if (!lines().equals(List.of(entry))) {
+            record.put(ENTRY, entry);
+            writeRecorded(change, record);
+        } else if (!isRecorded(record)) {
+            // The line may hold a password that the block does not.
+            text.keep(record, ENTRY, indexes);
+        }
+    }
+
+    void keepEarlier(UndoRecord record) {
+        if (!record.has(EARLIER)) {
+            text.keep(record, EARLIER, indexes);
+        }
+    }
+
+    /** Puts the record's entry where the first line was, because the order matters for nested mounts. */
+    void writeRecorded(SettingChange change, UndoRecord record) {
+        text.splice(change, indexes, record.path(ENTRY));
+    }
+
+    void restore(SettingChange change, UndoRecord record) {
+        if (record.has(EARLIER) && !lines().equals(record.lines(EARLIER))) {
+            text.splice(change, indexes, record.path(EARLIER));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.skep.provision.setting.kind;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The kinds of host setting, in the order in which a host gets them. */
+public final class SettingKinds {
+
+    static final List<SettingKind> ALL = new CopyOnWriteArrayList<>(List.of(
+            PackageSetting.KIND,
+            ResticSetting.KIND,
+            GroupSetting.KIND,
+            UserSetting.KIND,
+            SysctlSetting.KIND,
+            SwapSetting.KIND,
+            MountSetting.KIND,
+            DirectorySetting.KIND,
+            FileSetting.KIND,
+            DownloadSetting.KIND,
+            LinkSetting.KIND,
+            LineSetting.KIND,
+            UnitSetting.KIND,
+            CommandSetting.KIND));
+
+    private SettingKinds() {}
+
+    public static List<SettingKind> all() {
+        return List.copyOf(ALL);
+    }
+
+    /** Returns the kind of the resource, if it is a host setting. */
+    public static Optional<SettingKind> of(Address address) {
+        return ALL.stream().filter(kind -> address.is(kind.keyword())).findFirst();
+    }
+
+    /** Reads the spec of a resource that is a host setting. */
+    public static Setting read(Address address, Entries spec) {
+        return of(address).orElseThrow().read(address, spec);
+    }
+
+    /** Returns the kind's place in the order. */
+    public static int rank(SettingKind kind) {
+        return ALL.indexOf(kind);
+    }
+}

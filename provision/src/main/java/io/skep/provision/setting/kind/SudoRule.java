@@ -1,0 +1,105 @@
+package io.skep.provision.setting.kind;
+
+import io.skep.provision.setting.core.FileOwner;
+import io.skep.provision.setting.core.HostText;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.UndoRecord;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The line that lets one account use sudo. Its file may hold other lines, written by hand. The user's record says whether skep
+ * added the line or found it. In format 1 it does not, and the line is always skep's.
+ */
+record SudoRule(SettingFacts facts, String user) {
+
+    private static final String NOTE = "sudo";
+    private static final String ADDED = "added";
+
+    /** sudo skips a file with a dot in its name. */
+    static String path(String user) {
+        return "/etc/sudoers.d/skep-" + user.replace('.', '+');
+    }
+
+    private String rule() {
+        return user + " ALL=(ALL) NOPASSWD:ALL";
+    }
+
+    private HostText text() {
+        return HostText.of(facts, path(user));
+    }
+
+    boolean isPresent() {
+        return text().lines().contains(rule());
+    }
+
+    static boolean isManaged(UndoRecord record) {
+        return record.has(NOTE) || record.isFormatOne();
+    }
+
+    /** Returns the files that have a rule for the account or one of the groups, apart from a line that skep manages. */
+    List<String> otherGrants(UndoRecord record, List<String> groups) {
+        Set<String> names =
+                Stream.concat(Stream.of(user), groups.stream().map("%"::concat)).collect(Collectors.toSet());
+        return facts.all("sudoers").stream()
+                .filter(line -> !(isManaged(record) && line.equals(path(user) + ":" + rule())))
+                .map(line -> line.split(":", 2))
+                .filter(parts -> parts.length == 2
+                        && !parts[0].matches(".*/sudoers\\.d/.*[.~].*")
+                        && Stream.of(parts[1].replaceAll(",\\s+", ",")
+                                        .split("\\s", 2)[0]
+                                        .split(",", -1))
+                                .anyMatch(names::contains))
+                .map(parts -> parts[0])
+                .distinct()
+                .toList();
+    }
+
+    void set(SettingChange change, boolean allowed) {
+        UndoRecord record = change.record();
+        if (!allowed) {
+            if (isManaged(record)) {
+                revoke(change);
+            }
+            record.remove(NOTE);
+            return;
+        }
+        change.requireProgram("sudo");
+        if (!isPresent()) {
+            record.put(NOTE, record.has(NOTE) ? record.text(NOTE) : ADDED);
+            write(
+                    change,
+                    Stream.concat(text().raw().stream(), Stream.of(rule())).toList());
+        } else if (!isManaged(record)) {
+            record.put(NOTE, "found");
+        }
+    }
+
+    boolean isAdded(UndoRecord record) {
+        return isPresent() && (record.has(NOTE) ? record.text(NOTE).equals(ADDED) : record.isFormatOne());
+    }
+
+    void revoke(SettingChange change) {
+        if (isPresent()) {
+            write(
+                    change,
+                    text().raw().stream()
+                            .filter(raw -> !HostText.decode(raw).equals(rule()))
+                            .toList());
+        }
+    }
+
+    private void write(SettingChange change, List<String> lines) {
+        if (!user.equals(change.intent().login())) {
+            change.guard().exempt(path(user));
+        }
+        if (lines.isEmpty()) {
+            change.delete(path(user));
+        } else {
+            text().write(change, lines, text().file().isEmpty() ? FileOwner.of(0, 0, 0440) : FileOwner.UNCHANGED, "");
+        }
+    }
+}

@@ -1,0 +1,274 @@
+package io.skep.provision.setting.kind;
+
+import static io.skep.plans.schema.Attribute.required;
+import static io.skep.provision.setting.core.SettingKind.TEXT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.FileOwner;
+import io.skep.provision.setting.core.HostText;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.UndoRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Kernel parameters, now and at boot. Each has a record with its earlier value, which is marked as shared while it is ignored. */
+record SysctlSetting(SortedMap<String, String> values) implements Setting {
+
+    private static final String LOADS_MODULE = "loads_module_at_boot";
+
+    static final SettingKind KIND = SettingKind.of(
+                    "sysctl",
+                    "sysctl settings",
+                    SysctlSetting.class,
+                    Schema.of(
+                            required("values", new Type.MapOf(TEXT, false), "Kernel parameters, set now and at boot.")),
+                    Trait.REPORTS_EFFECT,
+                    Trait.SEVERAL,
+                    Trait.NOT_REHEARSED)
+            .normalizedBy(SysctlSetting::withDots)
+            .quietFor(LOADS_MODULE);
+
+    private static final String EARLIER = "earlier";
+    private static final String SHARED = "shared";
+
+    /** A parameter exists only once its module is loaded, and a boot skips one that does not exist. */
+    private static final Map<String, String> MODULES = Map.of(
+            "net\\.(netfilter\\.)?nf_conntrack.*", "nf_conntrack",
+            "net\\.bridge\\..*", "br_netfilter",
+            "net\\.ipv4\\.vs\\..*", "ip_vs",
+            "net\\.sctp\\..*", "sctp",
+            "sunrpc\\..*", "sunrpc");
+
+    /** The engine sets these when it starts, and its containers lose their network without them. */
+    private static final String OF_ENGINE =
+            "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\.(all|default)\\.forwarding|bridge\\.bridge-nf-call-ip6?tables)";
+
+    /** As for the sysctl program, a slash in a key stands for a dot in a name, such as that of a VLAN. */
+    private record Parameter(String key) {
+
+        String file() {
+            return "/proc/sys/" + swapSeparators(key);
+        }
+
+        String config(String directory) {
+            return "/etc/" + directory + "/zz-skep-" + key.replace('/', '+') + ".conf";
+        }
+
+        Optional<String> module() {
+            return MODULES.entrySet().stream()
+                    .filter(entry -> key.matches(entry.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst();
+        }
+
+        Optional<String> loadable(SettingFacts facts) {
+            return module().filter(name -> facts.has("module", name));
+        }
+
+        Optional<String> value(SettingFacts facts) {
+            return facts.first("parameter", file()).map(SysctlSetting::spaced);
+        }
+
+        boolean isConfigured(SettingFacts facts, String value) {
+            return HostText.of(facts, config("sysctl.d")).lines().equals(List.of(key + "=" + value));
+        }
+
+        boolean isKept(SettingIntent intent) {
+            return intent.keeps("values") || intent.keeps("values." + key);
+        }
+    }
+
+    private static String swapSeparators(String key) {
+        return key.replace('.', '\0').replace('/', '.').replace('\0', '/');
+    }
+
+    /** A key whose first separator is a slash is a path. */
+    private static Entries withDots(Entries spec) {
+        if (!(spec.get("values") instanceof Entries given)) {
+            return spec;
+        }
+        SortedMap<String, Value> dotted = new TreeMap<>();
+        given.entries().forEach((key, value) -> dotted.put(key.matches("\\w+/.*") ? swapSeparators(key) : key, value));
+        return dotted.size() == given.entries().size() ? spec.with("values", new Entries(dotted)) : spec;
+    }
+
+    private static String spaced(String value) {
+        return value.strip().replaceAll("\\s+", " ");
+    }
+
+    @Override
+    public List<String> claims() {
+        return List.copyOf(values.keySet());
+    }
+
+    @Override
+    public String record(String claim) {
+        return "sysctl/" + claim.replace('/', '+');
+    }
+
+    @Override
+    public String script() {
+        return SettingScript.load(SysctlSetting.class, "sysctl.sh");
+    }
+
+    @Override
+    public void validate(SettingProblems problems) {
+        problems.match(
+                "values",
+                values.keySet().stream(),
+                "[a-z0-9_]+(\\.[\\w-]+(/[\\w-]+)*)+",
+                "a key such as \"vm.swappiness\"");
+        problems.match(
+                "values", values.values().stream().map(SysctlSetting::spaced), "[^\\p{Cntrl}]+", "a value on one line");
+    }
+
+    @Override
+    public void query(SettingScript script, SettingIntent intent) {
+        Stream.concat(claims().stream(), intent.dropped().stream())
+                .map(Parameter::new)
+                .forEach(parameter -> {
+                    script.run("say_parameter", parameter.file()).run("say_content", parameter.config("sysctl.d"));
+                    parameter
+                            .module()
+                            .ifPresent(module -> script.run("say_module", module)
+                                    .run("say_file", parameter.config("modules-load.d")));
+                    if (parameter.key().matches(OF_ENGINE)) {
+                        script.run("say_engine");
+                    }
+                });
+    }
+
+    @Override
+    public boolean observe(SettingObservation seen) {
+        SettingFacts facts = seen.facts();
+        List<SysctlSetting> forms = seen.settings(SysctlSetting.class);
+        SortedMap<String, String> found = new TreeMap<>();
+        // The stored spelling comes last, and so wins.
+        forms.reversed()
+                .forEach(form -> form.values.forEach((key, spelling) -> new Parameter(key)
+                        .value(facts)
+                        .ifPresent(value -> found.merge(
+                                key,
+                                spaced(spelling).equals(value) ? spelling : value,
+                                (other, own) -> spaced(spelling).equals(value) ? own : other))));
+        seen.set("values", Values.textEntries(found));
+        // A refresh-only apply reads again with the values that it saves, and must get the same answer.
+        seen.setInEffect(managed(seen)
+                .allMatch(parameter -> parameter.isConfigured(facts, spaced(values.getOrDefault(parameter.key(), "")))
+                        || (seen.intent().phase() == SettingIntent.Phase.REFRESH_ONLY
+                                && facts.file(parameter.config("sysctl.d")).isPresent())));
+        SysctlSetting desired = forms.getLast();
+        if (desired.managed(seen).anyMatch(parameter -> !values.containsKey(parameter.key()))) {
+            // Its value may be right already, but only until the next boot.
+            seen.willBe(SettingObservation.RECORDED);
+        } else if (desired.managed(seen)
+                .anyMatch(parameter -> parameter.loadable(facts).isPresent()
+                        && facts.file(parameter.config("modules-load.d")).isEmpty())) {
+            seen.willBe(LOADS_MODULE);
+        }
+        return !found.isEmpty();
+    }
+
+    private Stream<Parameter> managed(SettingObservation seen) {
+        return claims().stream()
+                .map(Parameter::new)
+                .filter(parameter -> parameter.value(seen.facts()).isPresent()
+                        && !parameter.isKept(seen.intent())
+                        && !seen.facts().record(record(parameter.key())).has(SHARED));
+    }
+
+    @Override
+    public void apply(SettingChange change) {
+        values.forEach((key, value) -> set(change, new Parameter(key), spaced(value)));
+        remove(change);
+    }
+
+    private void set(SettingChange change, Parameter parameter, String value) {
+        SettingFacts facts = change.facts();
+        UndoRecord record = change.record(record(parameter.key()));
+        Optional<String> now = parameter.value(facts);
+        if (parameter.isKept(change.intent())) {
+            record.put(SHARED);
+            return;
+        }
+        record.remove(SHARED);
+        if (now.isEmpty()) {
+            parameter
+                    .loadable(facts)
+                    .ifPresentOrElse(
+                            module -> change.run("load_module", module),
+                            () -> change.missing("kernel parameter " + parameter.key()));
+        }
+        if (!record.has(EARLIER)) {
+            record.putOnHost(EARLIER, "keep_parameter", parameter.file(), record.path(EARLIER));
+        }
+        if (!now.equals(Optional.of(value))) {
+            write(change, parameter, value);
+            change.run("check_parameter", parameter.file(), parameter.key(), value);
+        }
+        if (!parameter.isConfigured(facts, value)) {
+            configure(change, parameter.config("sysctl.d"), parameter.key() + "=" + value);
+        }
+        parameter
+                .loadable(facts)
+                .filter(_ -> facts.file(parameter.config("modules-load.d")).isEmpty())
+                .ifPresent(module -> configure(change, parameter.config("modules-load.d"), module));
+    }
+
+    private static void configure(SettingChange change, String path, String line) {
+        change.write(path, (line + "\n").getBytes(UTF_8), FileOwner.UNCHANGED, 0644, "");
+    }
+
+    private static void write(SettingChange change, Parameter parameter, String value) {
+        if (parameter.key().startsWith("net.")) {
+            change.guard().requireTrial();
+        }
+        change.run("set_parameter", parameter.file(), parameter.key(), value);
+    }
+
+    @Override
+    public void remove(SettingChange change) {
+        for (String key : change.dropped()) {
+            Parameter parameter = new Parameter(key);
+            UndoRecord record = change.record(record(key));
+            Optional<String> now = parameter.value(change.facts());
+            String earlier = spaced(record.text(EARLIER));
+            boolean isOthers = (record.has(SHARED) || parameter.isKept(change.intent()))
+                    && now.filter(value -> parameter.isConfigured(change.facts(), value))
+                            .isEmpty();
+            if (key.matches(OF_ENGINE) && change.facts().has("engine") && now.equals(Optional.of("1"))) {
+                change.tell(key + " stays on, because the engine needs it");
+            } else if (record.has(EARLIER) && now.isPresent() && !isOthers) {
+                change.tell("the earlier values are restored");
+                if (!now.get().equals(earlier)) {
+                    write(change, parameter, earlier);
+                }
+            }
+            change.delete(parameter.config("sysctl.d"));
+            change.delete(parameter.config("modules-load.d"));
+            change.closeWithDirectories(record, "/etc/sysctl.d");
+        }
+    }
+
+    @Override
+    public List<String> holds() {
+        return claims().stream().map("parameter "::concat).toList();
+    }
+}

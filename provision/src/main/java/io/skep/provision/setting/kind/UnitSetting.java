@@ -1,0 +1,345 @@
+package io.skep.provision.setting.kind;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.provision.setting.core.SettingKind.CONTENT;
+import static io.skep.provision.setting.core.SettingKind.FLAG;
+import static io.skep.provision.setting.core.SettingKind.TEXT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.ClaimedFile;
+import io.skep.provision.setting.core.FileOwner;
+import io.skep.provision.setting.core.HostFile;
+import io.skep.provision.setting.core.LockoutGuard;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingControls;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.UndoRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A systemd unit or an init script. Its record says whether it was enabled and running before, and holds the claim on its file. A
+ * mask is such a claim too, because it is a link in that file's place.
+ */
+public record UnitSetting(
+        Optional<String> name,
+        Optional<String> content,
+        @Named(CONTENT) Value givenContent,
+        boolean enabled,
+        boolean running,
+        Optional<Boolean> masked)
+        implements Setting {
+
+    public static final SettingKind KIND = SettingKind.of(
+                    "unit",
+                    "units",
+                    UnitSetting.class,
+                    Schema.of(
+                            optional(
+                                            "name",
+                                            TEXT,
+                                            "The unit, such as \"backup.timer\". Default: the for_each key or label, as a service.")
+                                    .replacing(),
+                            optional(
+                                    CONTENT,
+                                    TEXT,
+                                    "The unit file, or the init script without systemd. Default: the installed one."),
+                            defaulted("enabled", FLAG, Values.bool(true), "Whether it starts at boot."),
+                            defaulted(
+                                    "running",
+                                    FLAG,
+                                    Values.bool(true),
+                                    "Whether it runs now. Ignored for a oneshot service."),
+                            optional(
+                                    "masked",
+                                    FLAG,
+                                    "Whether nothing can start it, which also turns it off. Default: unchanged.")),
+                    Trait.AFTER_ENGINE,
+                    Trait.NAMED)
+            .normalizedBy(spec -> spec.get("masked").equals(Values.bool(true)) ? turnOff(spec) : spec);
+
+    private static final String DIRECTORY = "/etc/systemd/system/";
+    private static final String MASK = "/dev/null";
+    private static final String EXISTED = "existed";
+    private static final String CREATED = "created";
+    private static final String UNMASKED = "unmasked";
+
+    public static Entries turnOff(Entries spec) {
+        return spec.with("enabled", Values.bool(false)).with("running", Values.bool(false));
+    }
+
+    /** Returns the unit whose file a block would write to the path. */
+    static Optional<String> unitAt(String path) {
+        return Optional.of(path.replaceFirst("^(" + DIRECTORY + "|/etc/init\\.d/)", ""))
+                .filter(name -> !name.contains("/"))
+                .map(SettingControls::unit);
+    }
+
+    static String recordOf(String unit) {
+        return "unit/" + SettingScript.digest(unit);
+    }
+
+    /** Returns whether a unit file is that of a unit, or its template. */
+    static boolean defines(String file, String unit) {
+        return file.equals(unit) || file.equals(unit.replaceFirst("@.*(?=\\.)", "@"));
+    }
+
+    /** Returns whether the block only wants the unit off, as it also is on a host that lacks it. */
+    private boolean isOff() {
+        return !enabled && !running && !hasContent() && !masked.orElse(false);
+    }
+
+    private boolean hasContent() {
+        return !(givenContent instanceof Value.Nothing);
+    }
+
+    private Optional<byte[]> bytes() {
+        return content.map(text -> text.getBytes(UTF_8));
+    }
+
+    private String unit() {
+        return subject().orElseThrow();
+    }
+
+    private ClaimedFile file(boolean systemd) {
+        return new ClaimedFile(
+                recordOf(unit()),
+                systemd ? DIRECTORY + unit() : "/etc/init.d/" + unit().replaceFirst("\\.service$", ""));
+    }
+
+    private Stream<ClaimedFile> files() {
+        return name.isPresent() && (hasContent() || masked.isPresent())
+                ? Stream.of(file(true), file(false))
+                : Stream.empty();
+    }
+
+    @Override
+    public Optional<String> subject() {
+        return name.map(SettingControls::unit);
+    }
+
+    @Override
+    public String record(String claim) {
+        return recordOf(claim);
+    }
+
+    @Override
+    public List<String> inherits() {
+        return files().filter(_ -> hasContent())
+                .map(file -> ClaimedFile.at(file.path()).record())
+                .toList();
+    }
+
+    @Override
+    public void validate(SettingProblems problems) {
+        problems.require(
+                "name",
+                subject().filter(unit -> unit.endsWith(".service")).isEmpty()
+                        || content.stream()
+                                .flatMap(String::lines)
+                                .noneMatch(line -> line.strip().matches("\\[(Timer|Socket|Path|Mount)]")),
+                "The content is not that of a service. Set \"name\" with the unit's suffix, as in \"backup.timer\".");
+        problems.match("name", name.stream(), SettingProblems.UNIT, "the name of a unit");
+        problems.require(
+                "name",
+                name.stream().noneMatch(SettingControls::isEngineUnit),
+                "The engine block manages this unit. To adjust it, write a drop-in with a file block and restart = [\"docker.service\"].");
+        problems.require("masked", !problems.isUnknown("masked"), "\"masked\" must be known before apply.");
+        if (masked.orElse(false)) {
+            problems.exclude("masked = true", CONTENT);
+        }
+        FileSetting.checkContent(problems, "", bytes());
+    }
+
+    @Override
+    public void query(SettingScript script, SettingIntent intent) {
+        script.unit(unit());
+        for (ClaimedFile file : List.of(file(true), file(false))) {
+            if (hasContent()) {
+                file.query(script, intent, bytes());
+            } else {
+                file.query(script);
+            }
+        }
+    }
+
+    @Override
+    public boolean observe(SettingObservation seen) {
+        SettingFacts.Unit state = seen.facts().unit(unit());
+        List<UnitSetting> forms = seen.settings(UnitSetting.class);
+        if (!state.loaded() && !forms.getLast().isOff()) {
+            return false;
+        }
+        if (!state.fixed()) {
+            seen.set("enabled", Values.bool(state.boots()));
+        }
+        if (!state.brief()) {
+            seen.set("running", Values.bool(state.active()));
+        }
+        seen.set("masked", Values.bool(state.masked()));
+        if (forms.stream().anyMatch(UnitSetting::hasContent)) {
+            file(seen.facts().hasSystemd()).observe(seen);
+        }
+        // The file may be right already, but another block's or nobody's.
+        if (!hasContent() && forms.getLast().hasContent() && !seen.intent().keeps(CONTENT)) {
+            seen.willBe(SettingObservation.RECORDED);
+        }
+        return true;
+    }
+
+    @Override
+    public void apply(SettingChange change) {
+        SettingFacts.Unit state = change.facts().unit(unit());
+        ClaimedFile file = file(change.facts().hasSystemd());
+        boolean boots = state.loaded() && change.keeps("enabled") ? state.boots() : enabled;
+        boolean runs = state.loaded() && change.keeps("running") ? state.active() : running;
+        check(change, state, boots, runs);
+        UndoRecord record = change.record();
+        record.open();
+        if (!record.has(EXISTED) && !isCreated(record) && state.loaded()) {
+            record.put(EXISTED, String.valueOf(state.boots()), String.valueOf(state.active()));
+        } else if (!record.has(EXISTED) && hasContent()) {
+            record.put(CREATED);
+        }
+        if (masked.orElse(false)) {
+            // systemd cannot disable a masked unit, and stops it without its own commands.
+            set(change, state, false, false, false);
+            if (!state.masked() || file.isClaimed(change)) {
+                file.link(change, MASK);
+            }
+            return;
+        }
+        boolean rewritten = write(change, state, file);
+        if (rewritten && runs && state.active()) {
+            change.run("if_changed", "refresh_unit", "restart", unit());
+        }
+        set(change, state, boots, runs, rewritten);
+    }
+
+    /** Returns whether the host had no such unit before skep wrote one. */
+    private static boolean isCreated(UndoRecord record) {
+        return record.has(CREATED) || (record.isFormatOne() && !record.has(EXISTED));
+    }
+
+    private void check(SettingChange change, SettingFacts.Unit state, boolean boots, boolean runs) {
+        if (!change.facts().hasSystemd() && (!unit().endsWith(".service") || masked.orElse(false))) {
+            change.refuse(unit() + " needs systemd");
+        } else if (!state.loaded() && !hasContent() && (enabled || running)) {
+            change.missing("unit " + unit());
+        } else if (state.masked()
+                && masked.isEmpty()
+                && !hasContent()
+                && (boots || runs)
+                && !file(true).isClaimed(change)) {
+            change.refuse(unit() + " is masked; to use it, set masked = false");
+        }
+        if (LockoutGuard.isAccessUnit(unit()) && !state.fixed() && boots != state.boots() && boots != runs) {
+            change.warn(LockoutGuard.atNextBoot(
+                    unit() + (boots ? " first starts" : " stays off") + " at the next boot",
+                    "Give \"running\" the value of \"enabled\", so that the change goes on trial."));
+        }
+    }
+
+    /** Returns whether the unit gets another file. */
+    private boolean write(SettingChange change, SettingFacts.Unit state, ClaimedFile file) {
+        if (hasContent()) {
+            file.absorb(change, ClaimedFile.at(file.path()).record());
+        }
+        if (hasContent() && state.loaded() && change.keeps(CONTENT)) {
+            file.claim(change);
+            return false;
+        } else if (hasContent()) {
+            int mode = !change.facts().hasSystemd() ? 0700 : change.intent().sensitive() ? 0600 : 0644;
+            return file.write(change, bytes().orElse(new byte[0]), FileOwner.UNCHANGED, mode, "");
+        }
+        boolean isMask =
+                HostFile.fingerprintOf(change.facts().file(file.path())).equals(HostFile.linkTo(MASK));
+        if (masked.isPresent() && (change.record().has(UNMASKED) || (isMask && !file.isClaimed(change)))) {
+            change.record().put(UNMASKED);
+            if (isMask) {
+                file.delete(change);
+            }
+            return isMask;
+        } else if (masked.isPresent() && state.masked() && !isMask) {
+            change.refuse(unit() + " is masked outside of " + DIRECTORY);
+        }
+        change.record().remove(UNMASKED);
+        return file.release(change, Optional.empty());
+    }
+
+    private void set(SettingChange change, SettingFacts.Unit state, boolean boots, boolean runs, boolean rewritten) {
+        if (rewritten || (!state.fixed() && boots != state.boots()) || (!state.brief() && runs != state.active())) {
+            change.guard().controls(unit());
+            change.run("set_unit", unit(), boots, runs);
+        }
+    }
+
+    @Override
+    public void remove(SettingChange change) {
+        SettingFacts.Unit state = change.facts().unit(unit());
+        ClaimedFile file = file(change.facts().hasSystemd());
+        List<String> existed = change.record().lines(EXISTED);
+        if (existed.size() == 2) {
+            change.tell("the unit returns to its earlier state");
+            boolean boots = change.keeps("enabled") ? state.boots() : Boolean.parseBoolean(existed.get(0));
+            boolean runs = change.keeps("running") ? state.active() : Boolean.parseBoolean(existed.get(1));
+            // What must stop does so while it has its file, which may be its only one.
+            set(change, state, boots && state.boots(), runs && state.active(), false);
+            boolean rewritten = file.release(change, bytes());
+            if (rewritten) {
+                change.guard().controls(unit());
+                change.run("if_changed", "refresh_unit", "restart", unit());
+                change.run("restore_unit", unit(), boots, runs);
+            } else if (state.loaded() && !state.masked()) {
+                set(change, state, boots, runs, false);
+            }
+        } else {
+            if (isCreated(change.record())) {
+                change.guard().controls(unit());
+                change.run("set_unit", unit(), false, false);
+            }
+            file.release(change, bytes());
+        }
+        change.record().close();
+    }
+
+    /** A package may bring the unit, and start it. */
+    @Override
+    public boolean isCheckedAgain() {
+        return isOff();
+    }
+
+    @Override
+    public List<String> holds() {
+        return Stream.concat(subject().map("unit "::concat).stream(), files().map(file -> "path " + file.path()))
+                .toList();
+    }
+
+    @Override
+    public boolean provides(String thing) {
+        return (hasContent() || masked.isPresent())
+                && thing.startsWith("unit ")
+                && subject()
+                        .filter(own -> defines(own, thing.substring("unit ".length())))
+                        .isPresent();
+    }
+
+    @Override
+    public Setting simulated() {
+        return this;
+    }
+}

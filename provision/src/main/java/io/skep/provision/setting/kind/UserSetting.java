@@ -1,0 +1,465 @@
+package io.skep.provision.setting.kind;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.provision.setting.core.SettingKind.FLAG;
+import static io.skep.provision.setting.core.SettingKind.SET;
+import static io.skep.provision.setting.core.SettingKind.TEXT;
+
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.AssumedSetting;
+import io.skep.provision.setting.core.HostAccounts;
+import io.skep.provision.setting.core.HostAccounts.Former;
+import io.skep.provision.setting.core.HostAccounts.Group;
+import io.skep.provision.setting.core.HostAccounts.User;
+import io.skep.provision.setting.core.HostFile;
+import io.skep.provision.setting.core.Setting;
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
+import io.skep.provision.setting.core.SettingKind;
+import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.core.SettingProblems;
+import io.skep.provision.setting.core.SettingScript;
+import io.skep.provision.setting.core.UndoRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * An account with its keys, groups and sudo. Its record says whether skep created the account and its group, which groups the block
+ * named, which of them skep added, and what the shell was.
+ */
+record UserSetting(
+        Optional<String> name,
+        Optional<List<String>> keys,
+        List<String> groups,
+        boolean sudo,
+        Optional<String> shell,
+        Optional<Long> uid,
+        boolean system)
+        implements Setting {
+
+    static final SettingKind KIND = SettingKind.of(
+                    Kinds.USER,
+                    "users",
+                    UserSetting.class,
+                    Schema.of(
+                            optional("name", TEXT, "The login name. Default: the for_each key, or the block's label.")
+                                    .replacing(),
+                            optional("keys", SET, "Public SSH keys, each one or more lines of authorized_keys."),
+                            defaulted("sudo", FLAG, Values.bool(false), "Whether to allow sudo without a password."),
+                            optional("groups", SET, "Supplementary groups. Other memberships stay."),
+                            optional("shell", TEXT, "The login shell. Default: unchanged, or Bash if the host has it."),
+                            optional(
+                                    "uid",
+                                    new Type.Number(true),
+                                    "The ID of a new account. An existing one must have it."),
+                            optional(
+                                    "system",
+                                    FLAG,
+                                    "Whether a new account is a system account, without a login shell.")),
+                    Trait.NAMED)
+            .orAbsent(AbsentUser.class)
+            .normalizedBy(UserSetting::withKeyLines)
+            .controlledBy("system");
+
+    private static final String CREATED = "created";
+    private static final String CREATED_GROUP = "created-group";
+    private static final String GROUPS = "groups";
+    private static final String ADDED_GROUPS = "added-groups";
+    private static final String SHELL = "shell";
+    private static final String BASH = "/bin/bash";
+
+    /** The engine's packages would create this group, but may come later. Its socket needs it. */
+    private static final String DOCKER = "docker";
+
+    UserSetting {
+        keys = keys.map(AuthorizedKeys::lines);
+    }
+
+    private static Entries withKeyLines(Entries spec) {
+        List<String> texts = OpaqueValues.texts(spec.get("keys")).toList();
+        return texts.isEmpty() || OpaqueValues.containsUnknown(spec.get("keys"))
+                ? spec
+                : spec.with("keys", Values.texts(AuthorizedKeys.lines(texts)));
+    }
+
+    static void checkName(SettingProblems problems, Optional<String> name) {
+        problems.match(
+                "name",
+                name.stream(),
+                "[a-z_][A-Za-z0-9_.-]{0,31}",
+                "a login name that starts with a lowercase letter");
+    }
+
+    private String user() {
+        return name.orElseThrow();
+    }
+
+    @Override
+    public Optional<String> subject() {
+        return name;
+    }
+
+    @Override
+    public String record(String claim) {
+        return "user/" + SettingScript.digest(claim);
+    }
+
+    @Override
+    public String script() {
+        return SettingScript.load(UserSetting.class, "accounts.sh");
+    }
+
+    @Override
+    public void validate(SettingProblems problems) {
+        checkName(problems, name);
+        problems.match(GROUPS, groups.stream(), SettingProblems.NAME, "a group's name");
+        problems.match(SHELL, shell.stream(), "/[^:\\p{Cntrl}]+", "an absolute path");
+        problems.require(
+                "uid", uid.stream().allMatch(id -> id >= 0 && id < Integer.MAX_VALUE), "\"uid\" is out of range.");
+        problems.require(
+                "keys",
+                keys.orElse(List.of()).stream().allMatch(AuthorizedKeys::isKey),
+                "\"keys\" must hold public keys in OpenSSH's format, such as \"ssh-ed25519 AAAA... ann\", one per line."
+                        + " Use the .pub file, not the private key; ssh-keygen -i converts other formats.");
+    }
+
+    @Override
+    public void query(SettingScript script, SettingIntent intent) {
+        script.run("say_user", name)
+                .run("say_accounts")
+                .run("say_content", SudoRule.path(user()))
+                .record(GroupSetting.recordOf(user()))
+                .program("sudo")
+                .program(shell.orElse(BASH));
+        Stream.concat(name.stream(), groups.stream()).forEach(group -> script.run("say_group", group));
+        uid.ifPresent(id -> script.account(String.valueOf(id)));
+    }
+
+    @Override
+    public boolean observe(SettingObservation seen) {
+        SettingFacts facts = seen.facts();
+        Optional<User> account = new HostAccounts(facts).user(user());
+        if (account.isEmpty()) {
+            return false;
+        }
+        UndoRecord record = facts.record(record(user()));
+        List<UserSetting> forms = seen.settings(UserSetting.class);
+        List<String> wanted = forms.getLast().keys.orElse(List.of());
+        AuthorizedKeys file = AuthorizedKeys.of(facts, user());
+        SudoRule rule = new SudoRule(facts, user());
+        seen.set("uid", Values.number(account.get().uid()));
+        seen.set(SHELL, Values.text(account.get().shell()));
+        seen.set(
+                "sudo",
+                Values.bool(rule.isPresent()
+                        && (SudoRule.isManaged(record) || forms.stream().anyMatch(UserSetting::sudo))));
+        seen.set(
+                GROUPS,
+                Values.texts(facts.all("member", user()).stream()
+                        .filter(group -> forms.stream().anyMatch(form -> form.groups.contains(group)))
+                        .distinct()
+                        .sorted()
+                        .toList()));
+        List<String> found = file.observe(keys.orElse(List.of()), wanted, record.has(CREATED));
+        seen.set(
+                "keys",
+                Values.texts(found),
+                spec -> AuthorizedKeys.lines(
+                                OpaqueValues.texts(spec.get("keys")).toList())
+                        .equals(found));
+        // What the block comes to name may be there already, and must still be recorded for the day that it is dropped.
+        if (forms.size() == 2
+                && seen.intent().kept().isEmpty()
+                && forms.getLast().addsTo(this)) {
+            seen.willBe(SettingObservation.RECORDED);
+        }
+        file.unusable(facts, account.get().uid())
+                .filter(_ -> !wanted.isEmpty())
+                .ifPresent(path -> seen.warn(
+                        "User cannot log in",
+                        "sshd ignores the keys of " + user() + ", because others own or may write to " + path + ".",
+                        "Give it to " + user() + " with chown, and run chmod o-w on it."));
+        return true;
+    }
+
+    private boolean addsTo(UserSetting stored) {
+        return !stored.groups.containsAll(groups)
+                || !stored.keys.orElse(List.of()).containsAll(keys.orElse(List.of()))
+                || (sudo && !stored.sudo);
+    }
+
+    @Override
+    public void apply(SettingChange change) {
+        SettingFacts facts = change.facts();
+        HostAccounts accounts = new HostAccounts(facts);
+        Optional<User> found = accounts.user(user());
+        Predicate<String> applies = field -> found.isEmpty() || !change.keeps(field);
+        change.record().open();
+        shell.filter(_ -> applies.test(SHELL))
+                .filter(program -> !facts.has("program", program))
+                .ifPresent(program -> change.missing("shell " + program));
+        if (found.isPresent()
+                && applies.test("uid")
+                && uid.filter(id -> id != found.get().uid()).isPresent()) {
+            change.refuse(user() + " has the UID " + found.get().uid() + ", and skep does not renumber an account");
+        }
+        User account = found.orElseGet(() -> create(change, accounts));
+        if (applies.test(SHELL)
+                && shell.filter(program -> !program.equals(account.shell())).isPresent()) {
+            if (!change.record().has(SHELL)) {
+                change.record().put(SHELL, account.shell());
+            }
+            edit(change, "set_shell", user(), shell);
+        }
+        if (applies.test(GROUPS)) {
+            setGroups(change, accounts, account);
+        }
+        if (applies.test("keys")) {
+            AuthorizedKeys.of(facts, user())
+                    .set(
+                            change,
+                            keys,
+                            account.uid(),
+                            account.gid(),
+                            change.record().has(CREATED));
+        }
+        if (applies.test("sudo")) {
+            setSudo(change);
+        }
+    }
+
+    private void edit(SettingChange change, String function, Object... arguments) {
+        if (user().equals(change.intent().login())) {
+            change.guard().requireTrial();
+        }
+        change.run(function, arguments);
+    }
+
+    /** A user who returns gets the IDs that own the home. Anyone else gets IDs that own no leaver's files. */
+    private User create(SettingChange change, HostAccounts accounts) {
+        AuthorizedKeys file = AuthorizedKeys.of(change.facts(), user());
+        Optional<HostFile> home = change.facts().file(file.home() + "/.").filter(found -> found.uid() != 0);
+        Optional<Former> former = Stream.concat(
+                        accounts.former().filter(ids -> ids.name().equals(user())),
+                        home.map(found -> new Former(user(), found.uid(), found.gid())).stream())
+                .filter(ids -> accounts.user(ids.uid()).isEmpty())
+                .reduce((_, later) -> later);
+        long id = uid.or(() -> former.map(Former::uid)).orElseGet(() -> accounts.freeId(system));
+        checkIds(change, accounts, id, home);
+        Optional<Group> group = accounts.group(user());
+        long gid = group.map(Group::gid)
+                .or(() -> former.filter(ids -> ids.uid() == id)
+                        .map(Former::gid)
+                        .filter(own -> accounts.group(own).isEmpty()))
+                .or(() -> Optional.of(id)
+                        .filter(same -> accounts.group(same).isEmpty()
+                                && accounts.former().noneMatch(ids -> ids.gid() == same)))
+                .orElseGet(() -> accounts.freeId(system));
+        String program = shell.orElse(system ? "/bin/false" : change.facts().has("program", BASH) ? BASH : "/bin/sh");
+        List<String> others = new ArrayList<>(file.present());
+        others.removeAll(keys.orElse(others));
+        if (!others.isEmpty()) {
+            change.warn(
+                    "New account takes over a home",
+                    file.text().path() + " has " + Wording.count(others.size(), "other key") + ", which skep removes.",
+                    "To keep one, add it to \"keys\".");
+        }
+        change.record().put(CREATED);
+        if (group.isEmpty()) {
+            change.record().put(CREATED_GROUP);
+            change.run("add_group", user(), gid);
+        }
+        change.run("add_user", user(), id, program, system);
+        return new User(user(), id, gid, file.home(), program);
+    }
+
+    private void checkIds(SettingChange change, HostAccounts accounts, long id, Optional<HostFile> home) {
+        accounts.user(id).ifPresent(other -> change.refuse("the UID " + id + " belongs to " + other.name()));
+        String path = AuthorizedKeys.of(change.facts(), user()).home();
+        if (home.filter(found -> found.uid() != id).isPresent()) {
+            String problem = path + " belongs to "
+                    + accounts.user(home.get().uid())
+                            .map(User::name)
+                            .orElse("the UID " + home.get().uid());
+            if (keys.orElse(List.of()).isEmpty()) {
+                change.warn("New account does not own its home", problem + ".", "Move it away, or chown it afterward.");
+            } else {
+                change.refuse(problem + ", so sshd would ignore the keys of " + user()
+                        + ". Move it away, or set uid to a free ID and give the home to that with chown -R");
+            }
+        }
+        accounts.former()
+                .filter(ids -> uid.isPresent()
+                        && ids.uid() == id
+                        && !ids.name().equals(user())
+                        && !ids.name().equals(path))
+                .findFirst()
+                .ifPresent(ids -> change.warn(
+                        "New account gets a leaver's files",
+                        "the UID " + id + " was that of " + ids.name() + ".",
+                        "Unless that is meant, choose another uid."));
+    }
+
+    private void setGroups(SettingChange change, HostAccounts accounts, User account) {
+        UndoRecord record = change.record();
+        List<String> member = change.facts().all("member", user());
+        record.lines(GROUPS).stream()
+                .filter(group -> !groups.contains(group))
+                .forEach(group -> leave(change, account, group));
+        record.put(
+                ADDED_GROUPS,
+                record.lines(ADDED_GROUPS).stream().filter(groups::contains).toList());
+        for (String group : groups) {
+            boolean isOwn = group.equals(user()) && accounts.user(user()).isEmpty();
+            if (!member.contains(group) && !isOwn) {
+                if (accounts.group(group).isEmpty() && group.equals(DOCKER)) {
+                    edit(change, "add_group", group);
+                } else if (accounts.group(group).isEmpty()) {
+                    change.missing("group " + group);
+                }
+                record.add(ADDED_GROUPS, group);
+                edit(change, "join_group", user(), group);
+            }
+        }
+        record.put(GROUPS, groups);
+    }
+
+    private void leave(SettingChange change, User account, String group) {
+        if (new HostAccounts(change.facts())
+                .group(group)
+                .filter(found -> found.members().contains(account.name()))
+                .isPresent()) {
+            edit(change, "leave_group", user(), group);
+        }
+    }
+
+    private void setSudo(SettingChange change) {
+        SudoRule rule = new SudoRule(change.facts(), user());
+        List<String> member = change.facts().all("member", user()).stream()
+                .filter(group -> !groups.contains(group))
+                .toList();
+        List<String> grants = rule.otherGrants(change.record(), member);
+        if (!sudo && !grants.isEmpty() && !user().equals(change.intent().login()) && !user().equals("root")) {
+            change.warn(
+                    "User keeps sudo",
+                    "sudo is false, but " + Wording.list(grants, 3) + " lets " + user() + " use it.",
+                    "To end that, take the rule away with a line or file block that has absent = true.");
+        }
+        rule.set(change, sudo);
+    }
+
+    @Override
+    public void remove(SettingChange change) {
+        UndoRecord record = change.record();
+        HostAccounts accounts = new HostAccounts(change.facts());
+        Optional<User> account = accounts.user(user());
+        AuthorizedKeys file = AuthorizedKeys.of(change.facts(), user());
+        SudoRule rule = new SudoRule(change.facts(), user());
+        boolean isLogin = user().equals(change.intent().login());
+        if (isLogin && record.has(CREATED)) {
+            keepForLogin(change, "the account stays as it is");
+            record.close();
+            return;
+        }
+        if (isLogin && !file.hasOthers(record) && !file.present().isEmpty()) {
+            keepForLogin(change, "its keys stay");
+        } else {
+            file.restore(change);
+        }
+        if (account.isPresent() && record.has(CREATED)) {
+            change.tell("the home directory stays");
+            delete(change, accounts, account.get());
+        } else if (account.isPresent()) {
+            change.tell("the account stays, without what skep added");
+            record.lines(ADDED_GROUPS).forEach(group -> leave(change, account.get(), group));
+            if (record.has(SHELL)
+                    && !change.keeps(SHELL)
+                    && !record.text(SHELL).equals(account.get().shell())) {
+                edit(change, "set_shell", user(), record.text(SHELL));
+            }
+        }
+        if (rule.isAdded(record)) {
+            List<String> remaining = new ArrayList<>(change.facts().all("member", user()));
+            remaining.removeAll(record.lines(ADDED_GROUPS));
+            if (isLogin
+                    && !user().equals("root")
+                    && rule.otherGrants(record, remaining).isEmpty()) {
+                keepForLogin(change, "it keeps sudo");
+            } else {
+                rule.revoke(change);
+            }
+        }
+        change.closeWithDirectories(record, file.home() + "/.ssh");
+    }
+
+    private void keepForLogin(SettingChange change, String effect) {
+        change.tell(effect + ", because skep logs in with it");
+        change.warn(
+                "skep does not lock itself out",
+                "skep logs in as " + user() + ", so " + effect + ".",
+                "To take it away, first give the host another user, and then write absent = true.");
+    }
+
+    private void delete(SettingChange change, HostAccounts accounts, User account) {
+        // Format 1 does not say whose the group is. useradd gave a group of its own the user's ID.
+        boolean madeGroup = change.record().has(CREATED_GROUP)
+                || (change.record().isFormatOne() && account.uid() == account.gid() && account.uid() >= 1000);
+        accounts.retire(change, user(), account.uid(), account.gid());
+        change.run("delete_user", user());
+        accounts.group(user()).ifPresent(group -> {
+            UndoRecord block = change.record(GroupSetting.recordOf(user()));
+            if (madeGroup && block.exists()) {
+                block.put(GroupSetting.CREATED);
+            }
+            if (madeGroup
+                    && !block.exists()
+                    && !user().equals(DOCKER)
+                    && accounts.usersOf(group, user()).isEmpty()) {
+                change.run("delete_group", user());
+            } else {
+                change.run("add_group", user(), group.gid());
+            }
+        });
+    }
+
+    @Override
+    public List<String> holds() {
+        return name.map("user "::concat).stream().toList();
+    }
+
+    @Override
+    public boolean edits(Setting other) {
+        return !keys.orElse(List.of()).isEmpty()
+                && other.holds().stream()
+                        .anyMatch(held -> held.startsWith("path ")
+                                && held.endsWith("/" + name.orElse("") + "/.ssh/authorized_keys"));
+    }
+
+    @Override
+    public List<String> needs() {
+        return groups.stream().map("group "::concat).toList();
+    }
+
+    @Override
+    public boolean provides(String thing) {
+        return name.filter(own -> thing.equals("user " + own) || thing.equals("group " + own))
+                .isPresent();
+    }
+
+    @Override
+    public Setting simulated() {
+        return AssumedSetting.at(this, name.map(own -> "/home/" + own + "/.profile"), "");
+    }
+}

@@ -1,0 +1,151 @@
+# shellcheck shell=sh disable=SC2034
+# How a host reports what SettingFacts reads. skep sends this text, the text of each kind, and then calls of their functions.
+# These functions decide nothing and change nothing. A list has one item per line, so words split only there.
+nl='
+'
+tab=$(printf '\t')
+IFS=$nl
+set -f
+store=/var/lib/skep/settings run=/run/skep-settings
+trial=$store/trial log=$run/log
+if [ -d /run/systemd/system ]; then init=systemd; elif [ -d /run/openrc ]; then init=openrc; else init=sysv; fi
+
+has() { command -v "$1" > /dev/null 2>&1; }
+exists() { [ -e "$1" ] || [ -L "$1" ]; }
+listed() { case $nl$2$nl in *"$nl$1$nl"*) ;; *) return 1 ;; esac; }
+
+say() { printf '=%s %s\n' "$1" "${2-}"; }
+say_each() { for each in $2; do say "$1" "$each"; done; }
+# say_of NAME KEY VALUE
+say_of() { say "$1" "$2$tab${3-}"; }
+# say_lines NAME KEY FILE
+say_lines() { while IFS= read -r line || [ -n "$line" ]; do say_of "$1" "$2" "$line"; done < "$3"; }
+
+# say_host ID: what concerns every setting.
+say_host() {
+    say init $init
+    [ ! -e "$run/due/$1" ] || say due
+    [ ! -e "$trial/subject" ] || say_lines trial subject "$trial/subject"
+    set +f; set -- "$store"/undo-failed.*; set -f
+    for each; do [ ! -d "$each" ] || say undo_failed "$each"; done
+}
+
+# A package's record is a file, which is empty in format 1. A saved file and a private note stay on the host.
+say_record() {
+    record=$1
+    [ ! -e "$store/$1" ] || say_of record "$1"
+    if [ -f "$store/$1" ] && [ -s "$store/$1" ]; then say_of note "$1" format; fi
+    if [ -e "$store/$1/claimed" ] && [ ! -e "$store/$1/written" ]; then say_file "$store/$1/claimed"; fi
+    set +f; set -- "$store/$1"/* "$store/$1".owner.*; set -f
+    for each; do
+        exists "$each" || continue
+        note=${each#"$store/$record"?}
+        say_of note "$record" "$note"
+        case $note in private-*) continue ;; earlier) [ ! -e "$store/$record/claimed" ] || continue ;; esac
+        if [ -f "$each" ]; then say_lines line "$record/$note" "$each"; fi
+    done
+}
+
+say_file() {
+    exists "$1" || return 0
+    say_of file "$1" "$(stat -c "%f$tab%u$tab%g$tab%s$tab%Y$tab%U$tab%G" "$1")"
+}
+
+fingerprint() {
+    if [ -L "$1" ]; then printf 'link %s\n' "$(readlink "$1" | tr -d '\n')"
+    elif [ -f "$1" ]; then sha256sum < "$1"
+    elif [ -e "$1" ]; then echo other
+    else echo none
+    fi
+}
+say_fingerprint() {
+    say_file "$1"
+    found=$(fingerprint "$1")
+    say_of fingerprint "$1" "$found"
+}
+
+# say_content PATH [FINGERPRINT]: skep needs no copy of what it has.
+say_content() {
+    say_fingerprint "$1"
+    if [ "$found" != "${2-}" ] && [ -f "$1" ] && [ ! -L "$1" ] && [ "$(wc -c < "$1")" -le 4194304 ]; then
+        say_of content "$1" "$(base64 < "$1" | tr -d '\n')"
+    fi
+}
+
+# For a file whose lines are edited, which happens at the end of a link.
+say_text() {
+    if [ -L "$1" ] && [ -e "$1" ]; then
+        say_of real "$1" "$(readlink -f "$1")"
+        set -- "$(readlink -f "$1")"
+    fi
+    say_content "$1"
+}
+
+# Reports the nearest ancestor that exists.
+say_parent() {
+    parent=${1%/*}
+    while [ -n "$parent" ] && ! exists "$parent"; do parent=${parent%/*}; done
+    say_of parent "$1" "${parent:-/}"
+    [ ! -d "$parent/" ] || say_file "$parent/."
+}
+
+# Reports a directory that skep created.
+say_created() { if grep -qsxF -- "$1" "$store/directories"; then say_of created "$1"; fi; }
+
+say_account() { say_each account "$(getent passwd "$1")"; }
+say_group() { say_each group "$(getent group "$1")"; }
+say_program() { if has "$1"; then say_of program "$1"; fi; }
+
+# Sets loaded, active, failed, boots and masked, and also fixed (it cannot be enabled) and brief (it ends by design).
+unit_state() {
+    loaded=false active=false failed=false boots=false masked=false fixed=false brief=false
+    case $init:$1 in
+    systemd:*@.*)
+        # Only a template's instances have a state.
+        fixed=true brief=true
+        if systemctl cat -- "$1" > /dev/null 2>&1; then loaded=true; fi
+        if [ "$(readlink "/etc/systemd/system/$1")" = /dev/null ]; then loaded=true masked=true; fi ;;
+    systemd:*)
+        shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p Type -p RemainAfterExit -- "$1")
+        listed LoadState=not-found "$shown" || loaded=true
+        if listed LoadState=masked "$shown"; then masked=true; fi
+        case $shown in *ActiveState=active* | *ActiveState=reloading*) active=true ;; *ActiveState=failed* | *ActiveState=activating*) failed=true ;; esac
+        case $shown in *FileState=enabled*) boots=true ;; *FileState=static* | *FileState=generated* | *FileState=alias* | *FileState=indirect*) fixed=true ;; esac
+        if listed Type=oneshot "$shown" && listed RemainAfterExit=no "$shown"; then brief=true; fi ;;
+    *)
+        [ -x "/etc/init.d/${1%.service}" ] || return 0
+        loaded=true
+        # shellcheck disable=SC2091 # It prints the words of a command.
+        if $(unit_command status "$1") > /dev/null 2>&1; then active=true; fi
+        [ -z "$(find /etc/runlevels /etc/rc2.d -name "${1%.service}" -o -name "S??${1%.service}" 2> /dev/null)" ] || boots=true ;;
+    esac
+}
+say_unit() {
+    unit_state "$1"
+    say_of unit "$1" "$loaded $active $boots $masked $fixed $brief"
+}
+
+unit_command() {
+    case $init:$1 in
+    systemd:reload) set -- systemctl reload-or-restart -- "$2" ;;
+    systemd:*) set -- systemctl "$1" -- "$2" ;;
+    openrc:enable) set -- rc-update add "${2%.service}" default ;;
+    openrc:disable) set -- rc-update --all del "${2%.service}" ;;
+    openrc:*) set -- rc-service "${2%.service}" "$1" ;;
+    sysv:enable) set -- update-rc.d "${2%.service}" defaults ;;
+    sysv:disable) set -- update-rc.d -f "${2%.service}" remove ;;
+    *) set -- service "${2%.service}" "$1" ;;
+    esac
+    printf '%s\n' "$@"
+}
+
+# Succeeds if a mount point is above, at or inside containerd's data directory.
+covers_containerd() {
+    [ $init = systemd ] || return 1
+    root=$(sed -n "s/^ *root *= *[\"']\(\/[^\"']*\).*/\1/p; /^ *\[/q" /etc/containerd/config.toml 2> /dev/null || :)
+    for each in /var/lib/containerd $root $(readlink -f "${root:-/var/lib/containerd}" || :); do
+        case $each/ in "$1"/*) return 0 ;; esac
+        case $1 in "$each"/*) return 0 ;; esac
+    done
+    return 1
+}

@@ -1,0 +1,190 @@
+# shellcheck shell=sh disable=SC2154,SC2034
+# The actions on files and directories. See transaction.sh.
+
+# A second name costs no space, so it can be put back on a full disk.
+duplicate() { ln "$1" "$2" 2> /dev/null || cp -a "$1" "$2"; }
+
+is_mount_point() { POINT=$1 awk '{ gsub(/\\040/, " ", $2) } $2 == ENVIRON["POINT"] { found = 1 } END { exit !found }' /proc/mounts; }
+
+# Renames $staged to a path. A file that is itself a mount point can only be overwritten.
+put() {
+    if [ -d "$1" ]; then rm "$1"; fi
+    if mv -f "$staged" "$1" 2> /dev/null; then return; fi
+    if ! is_mount_point "$1" || [ -L "$staged" ]; then mv -f "$staged" "$1"; return; fi
+    cat "$staged" > "$1"
+    chown "$(stat -c %u:%g "$staged")" "$1"
+    chmod "$(stat -c %a "$staged")" "$1"
+    rm "$staged"
+}
+
+# Notes how to put back a file or link, or its absence.
+preserve() {
+    saved=$((saved + 1))
+    if exists "$1"; then duplicate "$1" "$trial/$saved"; undo restore "$trial/$saved" "$1"; else undo rm -f "$1"; fi
+}
+# restore COPY PATH
+restore() {
+    if exists "$2" && is_same "$1" "$2"; then return; fi
+    staged=${2%/*}/.skep.$$
+    rm -f "$staged"
+    duplicate "$1" "$staged" || { rm -f "$staged"; return 1; }
+    put "$2"
+}
+is_same() { [ "$(stat -c %f:%u:%g "$1")$(fingerprint "$1")" = "$(stat -c %f:%u:%g "$2")$(fingerprint "$2")" ]; }
+
+stage() {
+    staged=$(mktemp "${1%/*}/.skep.XXXXXX")
+    tidy rm -f "$staged"
+}
+
+replace() {
+    preserve "$1"
+    put "$1"
+    if has restorecon; then restorecon "$1"; fi
+    touched "$1"
+}
+touched() {
+    changed=yes
+    case $init:$1 in
+    systemd:/etc/systemd/* | systemd:/etc/fstab) after systemctl daemon-reload; systemctl daemon-reload ;;
+    systemd:/etc/containerd/config.toml) follow_containerd ;;
+    esac
+}
+
+# install_file PATH OWNER GROUP MODE [VALIDATE]: puts $staged in place.
+install_file() {
+    chown "$2:$3" "$staged"
+    chmod "$4" "$staged"
+    if [ -n "${5-}" ]; then
+        (eval "exec $5") > "$log" 2>&1 || die "validate rejected the new content of $1: $(tail -n 10 "$log")"
+    fi
+    sync "$staged"
+    replace "$1"
+}
+# stage_content PATH BASE64
+stage_content() {
+    stage "$1"
+    printf %s "$2" | base64 -d > "$staged"
+}
+
+# put_link PATH TARGET
+put_link() {
+    stage "$1"
+    ln -sf -- "$2" "$staged"
+    replace "$1"
+}
+
+delete_file() {
+    exists "$1" || return 0
+    preserve "$1"
+    rm "$1"
+    touched "$1"
+}
+
+# expect PATH FINGERPRINT: an edit must not overwrite what another program wrote after skep read the file.
+expect() { [ "$(fingerprint "$1")" = "$2" ] || die "$1 changed while skep was editing it"; }
+
+# splice PATH NUMBERS NOTE: replaces those lines with the note's, or appends them. No other line leaves the host.
+# shellcheck disable=SC2046
+splice() {
+    stage "$1"
+    if [ -e "$1" ]; then source=$1; else source=/dev/null; fi
+    NEW=$store/$3 awk -v gone=" $2 " 'function add() { while ((getline line < ENVIRON["NEW"]) > 0) print line }
+        index(gone, " " NR " ") { add(); next } { print } END { add() }' "$source" > "$staged"
+    if [ -e "$1" ]; then install_file "$1" $(stat -c "%u$nl%g$nl%a" "$1"); else install_file "$1" 0 0 644; fi
+}
+# keep_lines PATH NUMBERS NOTE
+keep_lines() {
+    if [ -n "$2" ]; then awk -v wanted=" $2 " 'index(wanted, " " NR " ")' "$1"; fi > "$trial/note"
+    save_note "$3"
+}
+
+# set_owner PATH OWNER GROUP MODE. A mode has five digits, because chmod otherwise keeps a directory's setgid bit.
+set_owner() {
+    undo chmod "$(stat -c 0%04a "$1")" "$1"
+    undo chown "$(stat -c %u:%g "$1")" "$1"
+    [ -z "$2$3" ] || chown "$2${3:+:$3}" "$1"
+    [ -z "$4" ] || chmod "$4" "$1"
+    changed=yes
+}
+
+# keep_file PATH RECORD: saves what was there before skep.
+keep_file() {
+    rm -f "$trial/note"
+    cp -a "$1" "$trial/note"
+    [ -L "$1" ] || sync "$trial/note"
+    keep_note "$2/earlier"
+    mv -f "$trial/note" "$store/$2/earlier"
+}
+# restore_file PATH RECORD
+restore_file() {
+    if exists "$1" && is_same "$store/$2/earlier" "$1"; then return; fi
+    make_directory "${1%/*}"
+    stage "$1"
+    rm "$staged"
+    duplicate "$store/$2/earlier" "$staged"
+    replace "$1"
+}
+# spare_file PATH RECORD: keeps the saved file beyond its record.
+spare_file() {
+    spared=$(mktemp -d "$store/$2.earlier.XXXXXX")
+    undo rm -rf "$spared"
+    duplicate "$store/$2/earlier" "$spared/${1##*/}"
+}
+
+# One list has the directories that skep created, because the last setting to leave one need not be the first that came.
+set_directories() { if [ -n "$1" ]; then put_note directories "$1$nl"; else drop_note directories; fi; }
+created_directories() { [ ! -e "$store/directories" ] || cat "$store/directories"; }
+
+# make_directory PATH [OWNER:GROUP]
+make_directory() {
+    [ ! -d "${1:-/}" ] || return 0
+    make_directory "${1%/*}" "${2-}"
+    set_directories "$(created_directories | grep -vxF -- "$1" || :; printf '%s\n' "$1")"
+    undo attempt rmdir "$1"
+    mkdir "$1"
+    [ -z "${2-}" ] || chown "$2" "$1"
+    if has restorecon; then restorecon "$1"; fi
+}
+
+# remove_directories PATH [DIRECTORY...]: deletes what skep created at and above the path, while it is empty and no block has it.
+# The other arguments are from a record of format 1, which had its own list.
+remove_directories() {
+    directory=$1
+    shift
+    before=$(created_directories)
+    created=$(printf '%s\n' "$before" "$@" | sed '/^$/d')
+    while listed "$directory" "$created"; do
+        id=$(printf %s "$directory" | sha256sum | cut -c 1-16)
+        if [ -e "$store/directory/$id" ] || [ -e "$store/mount/$id" ]; then break; fi
+        if [ -d "$directory" ]; then
+            was=$(stat -c "%u$nl%g${nl}0%04a" "$directory")
+            rmdir "$directory" 2> /dev/null || break
+            # shellcheck disable=SC2086
+            undo set_owner "$directory" $was
+            undo mkdir "$directory"
+        fi
+        created=$(printf '%s\n' "$created" | grep -vxF -- "$directory" || :)
+        directory=${directory%/*}
+    done
+    [ "$created" = "$before" ] || set_directories "$created"
+}
+
+# require_mount UNIT ID PATH
+require_mount() {
+    set -- "/etc/systemd/system/$1.service.d/skep-mount-$2.conf" "[Unit]${nl}RequiresMountsFor=\"$(printf %s "$3" | sed 's/%/%%/g')\""
+    [ "$(cat "$1" 2> /dev/null)" != "$2" ] || return 0
+    make_directory "${1%/*}"
+    stage "$1"
+    printf '%s\n' "$2" > "$staged"
+    install_file "$1" 0 0 644
+}
+
+# containerd's configuration comes after the mounts, and may move its data onto one of them.
+follow_containerd() {
+    for drop_in in $(set +f; printf '%s\n' /etc/systemd/system/docker.service.d/skep-mount-*.conf); do
+        [ -e "$drop_in" ] || continue
+        point=$(sed -n 's/%%/%/g; s/^RequiresMountsFor="\(.*\)"$/\1/p' "$drop_in") id=${drop_in##*-}
+        if covers_containerd "$point"; then require_mount containerd "${id%.conf}" "$point"; fi
+    done
+}

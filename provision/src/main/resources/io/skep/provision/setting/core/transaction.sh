@@ -1,0 +1,176 @@
+# shellcheck shell=sh disable=SC2154,SC2034
+# A change is a transaction: each action notes how to undo itself before it acts. See facts.sh.
+# The directory $trial holds those notes, the files to put back, and a copy of these scripts that can do so without skep.
+boot_unit=/etc/systemd/system/skep-setting-undo.service
+boot_hooks="$boot_unit
+/etc/systemd/system/multi-user.target.wants/skep-setting-undo.service
+/etc/local.d/skep-setting-undo.start
+/etc/rc2.d/S99skep-setting-undo"
+
+die() { printf '%s\n' "$1"; exit 1; }
+
+# The closing mark tells a whole line from one that a full disk cut short.
+quoted() {
+    line=
+    for word; do
+        line="$line '"
+        while case $word in *\'*) ;; *) false ;; esac; do
+            line="$line${word%%\'*}'\\''"
+            word=${word#*\'}
+        done
+        line="$line$word'"
+    done
+    printf '%s #\n' "$line"
+}
+# A revert runs the commands of `undo` backward, and then those of `after`. Those of `tidy` run however the change ends.
+undo() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/undo"; }
+after() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/after"; }
+tidy() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/tidy"; }
+attempt() { "$@" || :; }
+# Says what a revert will leave.
+lasting() { say lasting "$1"; }
+note_change() { changed=yes; }
+if_changed() { [ -z "$changed" ] || "$@"; }
+# Runs an action that matters only at the next boot, and so is no reason to restart anything.
+quietly() {
+    changed_before=$changed
+    "$@"
+    changed=$changed_before
+}
+
+# Waits for another change, and ends what one has left. What a crash interrupted is not reverted, because the host may have
+# changed since. Its records are in place, so the next apply finishes it.
+settle() {
+    umask 022
+    mkdir -p "$store" "$run/due" && chmod 700 "$store" && exec 9> "$run/lock" && flock 9 || exit 1
+    if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; elif [ -e "$trial" ]; then finish; fi
+}
+
+# change SUBJECT: runs the function `actions`.
+change() {
+    trap : HUP PIPE
+    changed='' saved=0
+    settle > /dev/null
+    # shellcheck disable=SC2016
+    if ! { mkdir "$trial" && printf '%s\n' "$1" > "$trial/subject" && printf '%s\n' "$library" '"$@"' > "$trial/revert"; }; then
+        rm -rf "$trial"
+        die "cannot write to $store, so nothing was changed; is the disk full?"
+    fi
+    # A daemon that starts here must not inherit the lock.
+    (
+        set -e
+        actions
+    ) 9>&-
+    status=$?
+    if [ $status != 0 ]; then
+        revert
+    elif [ -e "$trial/armed" ]; then
+        say trial "$(cat "$trial/armed")"
+    else
+        finish
+    fi
+    return $status
+}
+
+# play LINES: runs each, and fails if one did.
+play() {
+    played=0
+    for step in $1; do
+        case $step in *' #') ;; *) continue ;; esac
+        # Not in a condition, which would disable "set -e".
+        (reverting=yes; set -e; eval "$step") < /dev/null > /dev/null 2>&1 9>&-
+        ended=$?
+        [ $ended = 0 ] || { played=1; say not_undone "$(printf %s "${step% #}" | tr -d "'" | cut -c 2-)"; }
+    done
+    return $played
+}
+backward() { [ ! -e "$trial/$1" ] || sed '1!G;h;$!d' "$trial/$1"; }
+
+# The records return only if the host has, because they are all that can still restore it otherwise.
+revert() {
+    play "$(backward tidy)" > /dev/null
+    play "$(backward undo)"
+    whole=$?
+    [ $whole != 0 ] || { play "$(backward records)"; whole=$?; }
+    play "$(cat "$trial/after" 2> /dev/null)"
+    working=$?
+    if [ $whole != 0 ]; then
+        kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
+        # shellcheck disable=SC2086
+        rm -f "$trial/armed" $boot_hooks
+        mv "$trial" "$kept" && say kept "$kept"
+        return 4
+    fi
+    finish
+    say undone
+    [ $working = 0 ] || return 4
+}
+
+finish() {
+    play "$(backward tidy)" > /dev/null
+    # shellcheck disable=SC2086
+    rm -rf "$trial/armed" $boot_hooks "$trial"
+}
+
+# guard SECONDS: starts the timer that reverts this change unless skep logs in again and confirms it. A boot reverts it too.
+guard() {
+    token=$(date +%s)-$$
+    case $init in
+    systemd)
+        printf '%s\n' '[Unit]' 'Description=Undo a host setting that skep has not confirmed' 'After=network.target ssh.service sshd.service ssh.socket' \
+            '[Service]' "ExecStart=/bin/sh $trial/revert watch_trial $token 0" > $boot_unit
+        mkdir -p /etc/systemd/system/multi-user.target.wants
+        ln -sf $boot_unit /etc/systemd/system/multi-user.target.wants/
+        systemd-run --quiet --collect --unit "skep-setting-undo-$token" /bin/sh "$trial/revert" watch_trial "$token" "$1" ;;
+    *)
+        if [ "$init" = openrc ]; then hook=/etc/local.d/skep-setting-undo.start; else hook=/etc/rc2.d/S99skep-setting-undo; fi
+        if [ -d "${hook%/*}" ]; then printf '%s\n' '#!/bin/sh' "sh $trial/revert watch_trial $token 0" > $hook; chmod 755 $hook; fi
+        setsid sh "$trial/revert" watch_trial "$token" "$1" < /dev/null > /dev/null 2>&1 & ;;
+    esac
+    echo "$token" > "$trial/armed"
+}
+
+# watch_trial TOKEN SECONDS
+watch_trial() {
+    mkdir -p "$run"
+    flock "$run/lock" true
+    sleep "$2"
+    exec 9> "$run/lock"
+    flock 9
+    [ "$(cat "$trial/armed" 2> /dev/null)" != "$1" ] || revert
+}
+
+# The actions on undo records, whose names are paths below $store. A note is replaced and never edited, so a link saves it.
+keep_note() {
+    saved=$((saved + 1))
+    if exists "$store/$1"; then
+        cp -al "$store/$1" "$trial/$saved"
+        quoted mv "$trial/$saved" "$store/$1" >> "$trial/records"
+    fi
+    quoted rm -rf "$store/$1" >> "$trial/records"
+}
+open_record() {
+    keep_note "$1"
+    mkdir -p "$store/$1"
+}
+# Makes $trial/note the note of that name.
+save_note() {
+    keep_note "$1"
+    [ ! -s "$trial/note" ] || sync "$trial/note"
+    case $1 in */*) mkdir -p "$store/${1%/*}" ;; esac
+    mv -f "$trial/note" "$store/$1"
+}
+# put_note NAME TEXT
+put_note() {
+    printf %s "$2" > "$trial/note"
+    save_note "$1"
+}
+drop_note() {
+    keep_note "$1"
+    rm -rf "${store:?}/$1"
+}
+move_note() {
+    keep_note "$1"
+    keep_note "$2"
+    mv -f "$store/$1" "$store/$2"
+}

@@ -1,0 +1,19 @@
+# shellcheck shell=sh disable=SC2154,SC2034
+# The kind command. See facts.sh and transaction.sh.
+
+# user_command SECONDS EXPORTS WORDS. The subshell keeps the user's environment away from skep's, and out of any argument list.
+user_command() { (cd / && eval "$2${nl}exec timeout -k 5 $1 $3"); }
+
+say_check() { user_command "$@" > /dev/null 2>&1 || say check_fails; }
+
+# run_command SECONDS EXPORTS CHECK RUN
+run_command() {
+    if user_command "$1" "$2" "$3" > /dev/null 2>&1; then return; fi
+    lasting "what the command did stays"
+    user_command "$1" "$2" "$4" 2>&1 || case $? in
+        124) die "the command did not finish within $1 s" ;;
+        *) die "the command exited with status $?" ;;
+        esac
+    user_command "$1" "$2" "$3" 2>&1 || die "the command succeeded, but its check still fails"
+    changed=yes
+}

@@ -1,0 +1,336 @@
+package io.skep.provision.setting;
+
+import static io.skep.provision.setting.SettingsOnHost.setting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.lab.LabHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Settings on a host that others have configured too, judged by the host's files. The tests share it, and use different names. */
+@Tag("lab")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SettingsWithAPastTest {
+
+    private static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnA";
+    private static final String ACCOUNTS = "sort /etc/passwd /etc/shadow /etc/group /etc/subuid";
+
+    @TempDir
+    private static Path directory;
+
+    private SettingsOnHost host;
+
+    @BeforeAll
+    void startHost() throws Exception {
+        host = new SettingsOnHost(RealSettingsTest.withSamples(LabHost.start("real", directory)), directory);
+    }
+
+    @AfterAll
+    void removeHost() {
+        host.close();
+    }
+
+    private static Resource user(String name, Object... fields) {
+        return setting(
+                "user",
+                name,
+                Stream.concat(Stream.of("name", name), Stream.of(fields)).toArray());
+    }
+
+    @Test
+    void a_leavers_ids_go_to_nobody_else_and_return_with_the_leaver() throws Exception {
+        for (boolean system : List.of(false, true)) {
+            Resource leaver = user("leaver" + system, "keys", List.of(KEY), "system", system);
+            host.apply(leaver);
+            String ids = host.exec("install -o leaver" + system + " -g leaver" + system
+                    + " /dev/null /srv/left; stat -c %u:%g /srv/left");
+            host.remove(leaver);
+            host.exec("rm -r /home/leaver" + system);
+            host.apply(user("next" + system, "system", system));
+            host.apply(setting("group", "g", "name", "group" + system, "system", system));
+            assertThat(host.exec("stat -c %U:%G /srv/left")).isEqualTo("UNKNOWN:UNKNOWN");
+            assertThat(host.warnings(user("other", "uid", Integer.valueOf(ids.split(":", 2)[0]))))
+                    .contains("New account gets a leaver's files");
+
+            host.apply(leaver);
+            assertThat(host.exec("stat -c %U:%G /srv/left")).isEqualTo("leaver" + system + ":leaver" + system);
+        }
+        host.exec("install -d -o admin /home/taken");
+        host.expectRefusal(user("taken", "keys", List.of(KEY)), "/home/taken belongs to admin");
+    }
+
+    @Test
+    void a_user_leaves_the_group_and_the_sudoers_lines_that_it_found() throws Exception {
+        String past = "getent group docker; cat /etc/sudoers.d/skep-docker";
+        host.exec("groupadd -f -r docker; echo 'Defaults:docker !requiretty' > /etc/sudoers.d/skep-docker");
+        String before = host.exec(past);
+        host.apply(user("docker"));
+        assertThat(host.exec(past)).isEqualTo(before);
+        Resource withSudo = user("docker", "sudo", true);
+        host.apply(withSudo);
+        assertThat(host.exec(past)).contains("requiretty", "NOPASSWD");
+        host.remove(withSudo);
+        assertThat(host.exec(past)).isEqualTo(before);
+
+        host.exec("useradd ops; echo 'ops ALL=(ALL) ALL' > /etc/sudoers.d/ops");
+        assertThat(host.warnings(user("ops"))).contains("User keeps sudo");
+    }
+
+    @Test
+    void a_restriction_replaces_the_keys_other_line_until_the_block_goes() throws Exception {
+        String keys = "/home/ci/.ssh/authorized_keys";
+        host.exec("useradd -m ci; install -d -o ci /home/ci/.ssh; printf '%s\\n' '" + KEY + " old' '# kept' > " + keys);
+        Resource restricted = user("ci", "keys", List.of("from=\"192.0.2.1\" " + KEY));
+        assertThat(host.differences(restricted)).singleElement().asString().contains(KEY + " old");
+        host.apply(restricted);
+        assertThat(host.exec("cat " + keys)).isEqualTo("from=\"192.0.2.1\" " + KEY + "\n# kept");
+        host.driftAndRepair(restricted, "echo '" + KEY + " old' >> " + keys, "keys");
+        host.remove(restricted);
+        assertThat(host.exec("cat " + keys)).isEqualTo(KEY + " old\n# kept");
+    }
+
+    @Test
+    void only_the_last_topology_to_leave_undoes_a_setting() throws Exception {
+        List<Resource> settings = List.of(
+                user("both"),
+                setting("file", "f", "path", "/srv/both/file", "content", "same"),
+                setting("sysctl", "s", "values", Map.of("net.ipv4.tcp_fin_timeout", "41")));
+        String seen = "id -un both; cat /proc/sys/net/ipv4/tcp_fin_timeout; ls /srv/both; :";
+        String before = host.exec("exec 2> /dev/null; " + seen);
+        for (Resource setting : settings) {
+            host.apply(setting);
+            host.switchTo("second");
+            assertThat(host.warnings(setting)).contains("Another topology manages this setting");
+            host.apply(setting);
+            host.switchTo("first");
+            assertThat(host.onRemoval(setting)).contains("stays as it is", "of the topology second");
+            host.remove(setting);
+        }
+        assertThat(host.exec(seen)).isEqualTo("both\n41\nfile");
+        host.switchTo("second");
+        for (Resource setting : settings) {
+            host.remove(setting);
+        }
+        host.switchTo("first");
+        assertThat(host.exec("exec 2> /dev/null; " + seen)).isEqualTo(before);
+    }
+
+    @Test
+    void records_of_format_1_are_undone() throws Exception {
+        String before = host.exec(ACCOUNTS + "; cat /proc/sys/net/ipv4/tcp_syn_retries");
+        host.run("records-format-1.sh");
+        List<Resource> settings = List.of(
+                setting("file", "a", "path", "/srv/old/over", "content", "skep\n"),
+                setting("file", "b", "path", "/srv/old/new/file", "content", "skep\n"),
+                setting("directory", "a", "path", "/srv/old", "mode", "0700"),
+                user("older", "keys", List.of(KEY), "sudo", true, "groups", List.of("adm")),
+                setting("sysctl", "a", "values", Map.of("net.ipv4.tcp_syn_retries", "3")),
+                setting("unit", "a", "name", "older", "content", "[Service]\nExecStart=/bin/sleep 777\n"));
+        for (Resource setting : settings) {
+            host.remember(setting);
+            assertThat(host.differences(setting)).as("%s", setting.address()).isEmpty();
+        }
+        for (Resource setting : settings) {
+            host.remove(setting);
+        }
+        assertThat(host.exec(ACCOUNTS + "; cat /proc/sys/net/ipv4/tcp_syn_retries"))
+                .isEqualTo(before);
+        assertThat(
+                        host.exec(
+                                "stat -c %a /srv/old; cat /srv/old/*; find /etc -name '*older*'; systemctl is-active older || :"))
+                .isEqualTo("755\noriginal\ninactive");
+    }
+
+    @Test
+    void lines_are_replaced_inserted_and_taken_away_in_place() throws Exception {
+        host.exec(
+                "printf '#Port 22\\n\\377 latin\\nPort 1\\n[extra]\\nOld yes\\nMatch all\\n' > /srv/real.conf; chmod 640 /srv/real.conf; ln -s real.conf /srv/l.conf");
+        String seen = "od -c /srv/real.conf; stat -c %a%F /srv/real.conf /srv/l.conf";
+        String before = host.exec(seen);
+        List<Resource> lines = List.of(
+                setting("line", "a", "path", "/srv/l.conf", "match", "^#?Port[[:space:]]", "content", "Port 2"),
+                setting("line", "b", "path", "/srv/l.conf", "content", "a.b = $(c)", "after", "^\\[extra]"),
+                setting("line", "c", "path", "/srv/l.conf", "content", "Last", "before", "^Match"),
+                setting("line", "d", "path", "/srv/l.conf", "match", "^Old", "absent", true));
+        assertThat(host.differences(lines.getFirst()))
+                .singleElement()
+                .asString()
+                .contains("#Port 22", "Port 1");
+        for (Resource line : lines) {
+            host.apply(line);
+        }
+        assertThat(host.exec("tr '\\377' y < /srv/real.conf"))
+                .isEqualTo("Port 2\ny latin\n[extra]\na.b = $(c)\nLast\nMatch all");
+        host.driftAndRepair(lines.getFirst(), "echo Port 3 >> /srv/real.conf", "content");
+        host.driftAndRepair(lines.getLast(), "echo Old no >> /srv/real.conf", "in_effect");
+        host.expectRefusal(
+                setting("line", "e", "path", "/srv/l.conf", "content", "x", "after", "^nowhere"),
+                "that matches ^nowhere");
+        for (Resource line : lines) {
+            host.remove(line);
+        }
+        assertThat(host.exec(seen)).isEqualTo(before);
+    }
+
+    @Test
+    void links_downloads_and_absent_files_give_the_earlier_file_back() throws Exception {
+        host.exec("echo earlier > /srv/place; chmod 604 /srv/place; printf abc > /srv/abc");
+        Resource link = setting("link", "a", "path", "/srv/place", "target", "abc");
+        Resource download = setting(
+                "download",
+                "a",
+                "path",
+                "/srv/place",
+                "url",
+                "file:///srv/abc",
+                "sha256",
+                Sha256.hex("abc"),
+                "mode",
+                "0755");
+        Resource absent = setting("file", "a", "path", "/srv/place", "absent", true);
+        Map<Resource, String> results = Map.of(link, "symbolic link 777", download, "regular file 755", absent, "");
+        for (Resource setting : List.of(link, download, absent)) {
+            host.apply(setting);
+            assertThat(host.exec("stat -c '%F %a' /srv/place 2> /dev/null || :"))
+                    .isEqualTo(results.get(setting));
+            host.driftAndRepair(setting, "ln -sf /srv/other /srv/place", "");
+            host.remove(setting);
+            assertThat(host.exec("cat /srv/place; stat -c %a /srv/place")).isEqualTo("earlier\n604");
+        }
+        host.expectRefusal(
+                download.withSpec(download.spec().with("sha256", Values.text("0".repeat(64)))), "has the SHA-256");
+        assertThat(host.exec("cat /srv/place; find /srv -name '.skep*'")).isEqualTo("earlier");
+    }
+
+    @Test
+    void an_absent_account_returns_as_it_was() throws Exception {
+        host.exec("useradd -m -G adm -e 2020-01-01 -p secret pi");
+        String before = host.exec(ACCOUNTS);
+        Resource absent = user("pi", "absent", true);
+        host.apply(absent);
+        assertThat(host.exec("grep -c '^pi:' /etc/passwd /etc/shadow; getent group adm"))
+                .doesNotContain(":1", "pi");
+        assertThat(host.onRemoval(absent)).contains("the account is restored");
+        host.remove(absent);
+        assertThat(host.exec(ACCOUNTS)).isEqualTo(before);
+        host.expectRefusal(user("admin", "absent", true), "skep logs in as admin");
+    }
+
+    @Test
+    void packages_get_their_marks_and_holds_back() throws Exception {
+        host.exec("""
+                echo 'deb [trusted=yes] file:/srv/sample ./' > /etc/apt/sources.list; rm -f /etc/apt/sources.list.d/*
+                apt-get -qq update && apt-get -qqy install needy
+                """);
+        String seen = "apt-mark showauto hello; apt-mark showhold; ls /usr/share | grep -x -e hello -e needy || :";
+        String before = host.exec(seen);
+        Resource held = setting("package", "a", "names", List.of("hello"), "hold", true);
+        host.apply(held);
+        assertThat(host.exec("apt-mark showmanual hello; apt-mark showhold")).isEqualTo("hello\nhello");
+        host.driftAndRepair(held, "apt-mark unhold hello", "hold");
+        host.remove(held);
+        assertThat(host.exec(seen)).isEqualTo(before);
+
+        host.expectRefusal(
+                setting("package", "b", "names", List.of("hello"), "absent", true), "other packages need it: needy");
+        Resource absent = setting("package", "b", "names", List.of("hello", "needy"), "absent", true);
+        host.apply(absent);
+        assertThat(host.exec("ls /usr/share")).doesNotContain("hello", "needy");
+        host.remove(absent);
+        assertThat(host.exec(seen)).isEqualTo(before);
+    }
+
+    @Test
+    void units_can_be_masked_templates_or_missing() throws Exception {
+        String text = "[Service]\nExecStart=/bin/sleep 555\n[Install]\nWantedBy=multi-user.target\n";
+        host.exec("printf '" + text + "' > /etc/systemd/system/theirs.service; systemctl enable -q --now theirs");
+        String seen = "systemctl is-enabled theirs; systemctl is-active theirs; :";
+        Resource masked = setting("unit", "a", "name", "theirs", "masked", true);
+        host.apply(masked);
+        assertThat(host.exec(seen)).isEqualTo("masked\ninactive");
+        host.driftAndRepair(masked, "systemctl unmask theirs", "absent");
+        host.remove(masked);
+        assertThat(host.exec(seen)).isEqualTo("enabled\nactive");
+
+        List<Resource> units = List.of(
+                setting("unit", "b", "name", "nap@.service", "content", text),
+                setting("unit", "c", "name", "nap@one.service"),
+                setting("unit", "d", "name", "nowhere", "enabled", false, "running", false));
+        for (Resource unit : units) {
+            host.apply(unit);
+        }
+        host.exec("systemctl is-active nap@one");
+        for (Resource unit : units.reversed()) {
+            host.remove(unit);
+        }
+        assertThat(host.exec("find /etc/systemd -name 'nap*'; systemctl is-active nap@one || :"))
+                .isEqualTo("inactive");
+    }
+
+    @Test
+    void a_mount_takes_the_place_of_its_line_whatever_its_spelling() throws Exception {
+        String fstab = "tmpfs\t/scratch/\ttmpfs size=8m 0 0\n# last";
+        host.exec("mkdir /scratch; echo '" + fstab + "' > /etc/fstab; mount /scratch");
+        Resource mount =
+                setting("mount", "a", "path", "/scratch/", "device", "tmpfs", "type", "tmpfs", "options", "size=16m");
+        assertThat(host.differences(mount)).contains("options \"size=8m\"");
+        host.apply(mount);
+        assertThat(host.exec("cat /etc/fstab")).isEqualTo("tmpfs /scratch tmpfs size=16m,nofail 0 0\n# last");
+        assertThat(host.exec("grep /scratch /proc/mounts")).contains("size=16384k");
+        host.remove(mount);
+        assertThat(host.exec("cat /etc/fstab")).isEqualTo(fstab);
+        assertThat(host.exec("grep /scratch /proc/mounts")).contains("size=8192k");
+    }
+
+    @Test
+    void files_share_their_parents_and_may_be_mount_points() throws Exception {
+        host.exec("useradd -m tess; echo before > /srv/bound; mount --bind /srv/bound /srv/bound");
+        List<Resource> files = List.of(
+                setting("file", "a", "path", "/home/tess/.config/app/a", "content", "", "owner", "tess:tess"),
+                setting("file", "b", "path", "/home/tess/.config/app/b", "content", ""),
+                setting("file", "c", "path", "/srv/bound", "content", "skep\n"));
+        for (Resource file : files) {
+            host.apply(file);
+        }
+        assertThat(host.exec("cd ~tess; stat -c %U .config .config/app; cat /srv/bound"))
+                .isEqualTo("tess\ntess\nskep");
+        for (Resource file : files) {
+            host.remove(file);
+        }
+        assertThat(host.exec("test ! -e ~tess/.config && cat /srv/bound")).isEqualTo("before");
+    }
+
+    @Test
+    void an_undo_that_fails_keeps_the_earlier_file_and_says_so() throws Exception {
+        host.exec("""
+                mkdir /mnt/small; mount -t tmpfs -o size=256k tmpfs /mnt/small; head -c 100000 /dev/urandom > /mnt/small/conf
+                printf '[Service]\\nExecStartPre=/bin/sh -c "! grep -q fill /mnt/small/conf || cat /dev/zero > /mnt/small/log"\\nExecStart=/bin/sleep 444\\n' > /etc/systemd/system/filler.service
+                systemctl start filler
+                """);
+        String digest = host.exec("sha256sum < /mnt/small/conf");
+        Resource file =
+                setting("file", "a", "path", "/mnt/small/conf", "content", "fill", "restart", List.of("filler"));
+        host.expectRefusal(file, "could not be undone");
+        assertThat(
+                        host.exec(
+                                "for file in /var/lib/skep/settings/undo-failed.*/[0-9]*; do [ ! -f $file ] || sha256sum < $file; done"))
+                .contains(digest);
+
+        host.exec(
+                "systemctl stop filler; systemctl reset-failed; rm -r /mnt/small/log /var/lib/skep/settings/undo-failed.*");
+        host.remove(file);
+        assertThat(host.exec("sha256sum < /mnt/small/conf")).isEqualTo(digest);
+    }
+}
