@@ -88,7 +88,7 @@ final class SimulatedSettings {
             case "put_note" -> files.put(STORE + first, arguments.get(1));
             case "drop_note" -> {
                 files.remove(STORE + first);
-                below(STORE + first + "/").forEach(files::remove);
+                files.keySet().removeIf(path -> path.startsWith(STORE + first + "/"));
             }
             case "move_note" -> {
                 copy(STORE + first, STORE + arguments.get(1));

@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A directory's existence, owner and mode. Its record has the owner, group and mode that it had before. */
-record DirectorySetting(
-        @Override Optional<String> path, Optional<String> owner, Optional<String> group, Optional<String> mode)
+record DirectorySetting(Optional<String> path, Optional<String> owner, Optional<String> group, Optional<String> mode)
         implements Setting {
 
     static final SettingKind KIND = SettingKind.of(

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** A file that the host fetches. Its checksum stands for its content, so neither a plan nor the state holds that. */
 record DownloadSetting(
-        @Override Optional<String> path,
+        Optional<String> path,
         Optional<String> url,
         Optional<String> sha256,
         Optional<String> owner,

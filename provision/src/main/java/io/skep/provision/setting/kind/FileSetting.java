@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 
 /** A file's content, owner and mode. */
 public record FileSetting(
-        @Override Optional<String> path,
+        Optional<String> path,
         Optional<String> content,
         Optional<String> contentBase64,
         Optional<String> owner,
@@ -75,7 +75,7 @@ public record FileSetting(
             .controlledBy("validate");
 
     /** A file or link that must not exist. */
-    record Absent(@Override Optional<String> path) implements Setting {
+    record Absent(Optional<String> path) implements Setting {
 
         @Override
         public String record(String claim) {

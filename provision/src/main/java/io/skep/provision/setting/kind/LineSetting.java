@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * that it took away, each with its place.
  */
 record LineSetting(
-        @Override Optional<String> path,
+        Optional<String> path,
         Optional<String> content,
         Optional<String> match,
         Optional<String> after,
@@ -241,7 +241,7 @@ record LineSetting(
                         && content.equals(Optional.of(HostText.decode(text.raw().get(index)))))
                 .findFirst()
                 .ifPresent(exact -> {
-                    selected.remove(exact);
+                    selected.remove(/* element */ exact);
                     selected.addFirst(exact);
                 });
         if (!record.has(REPLACED) || (absent && record.lines(REPLACED).isEmpty())) {

@@ -19,7 +19,7 @@ import io.skep.provision.setting.core.SettingScript;
 import java.util.Optional;
 
 /** A symbolic link. */
-record LinkSetting(@Override Optional<String> path, Optional<String> target) implements Setting {
+record LinkSetting(Optional<String> path, Optional<String> target) implements Setting {
 
     static final SettingKind KIND = SettingKind.of(
             Kinds.LINK,

@@ -31,12 +31,11 @@ import java.util.stream.Stream;
  * device} the entry was made.
  */
 public record MountSetting(
-        @Override Optional<String> path,
+        Optional<String> path,
         Optional<String> device,
         String type,
         String options,
-        @Default("true") boolean format)
-        implements Setting {
+        @Default("true") boolean format) implements Setting {
 
     /** The difference of a mount that holds containerd's data, but does not hold back its start. */
     public static final String CONTAINERD_WAITS = "containerd_waits";

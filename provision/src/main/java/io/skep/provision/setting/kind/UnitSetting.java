@@ -205,8 +205,8 @@ public record UnitSetting(
     public void apply(SettingChange change) {
         SettingFacts.Unit state = change.facts().unit(unit());
         ClaimedFile file = file(change.facts().hasSystemd());
-        boolean boots = state.loaded() && change.keeps("enabled") ? state.boots() : enabled;
-        boolean runs = state.loaded() && change.keeps("running") ? state.active() : running;
+        boolean boots = (state.loaded() && change.keeps("enabled")) ? state.boots() : enabled;
+        boolean runs = (state.loaded() && change.keeps("running")) ? state.active() : running;
         check(change, state, boots, runs);
         UndoRecord record = change.record();
         record.open();
