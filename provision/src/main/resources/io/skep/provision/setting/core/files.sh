@@ -154,7 +154,7 @@ remove_directories() {
     shift
     before=$(created_directories)
     created=$(printf '%s\n' "$before" "$@" | sed '/^$/d')
-    while listed "$directory" "$created"; do
+    while [ -n "$directory" ] && listed "$directory" "$created"; do
         id=$(printf %s "$directory" | sha256sum | cut -c 1-16)
         if [ -e "$store/directory/$id" ] || [ -e "$store/mount/$id" ]; then break; fi
         if [ -d "$directory" ]; then

@@ -31,7 +31,7 @@ say_packages() {
 # Prints each name for which apt would install another package, and that package.
 virtual_names() {
     [ "$tool" = apt-get ] || return 0
-    apt-get -s install -o APT::Cmd::Pattern-Only=true -o APT::Install-Recommends=false "$@" 2> /dev/null |
+    apt-get -s install -o quiet=0 -o APT::Cmd::Pattern-Only=true -o APT::Install-Recommends=false "$@" 2> /dev/null |
         sed -n "s/^Note, selecting '\(.*\)' instead of '\(.*\)'$/\2$tab\1/p"
 }
 say_virtual() {
