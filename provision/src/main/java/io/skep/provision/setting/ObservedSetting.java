@@ -34,6 +34,8 @@ final class ObservedSetting {
     /** The observed value that holds further differences for the plan, each as a list of before and after. */
     static final String CHANGES = "changes";
 
+    static final String ON_REMOVAL = "on_removal";
+
     private final ReadContext context;
     private final RefreshTarget target;
     private final Address host;
@@ -88,7 +90,12 @@ final class ObservedSetting {
     }
 
     private SettingObservation observation(SettingFacts facts) {
-        return new SettingObservation(kind, target, question.specs(), facts, question.intent());
+        List<String> arriving = target.desired()
+                .filter(question.specs()::contains)
+                .map(spec -> arriving(kind.read(target.address(), spec), facts))
+                .orElse(List.of());
+        return new SettingObservation(
+                kind, target, question.specs(), facts, question.intent().withClaims(List.of(), arriving));
     }
 
     private Observed observe(SettingFacts facts, List<String> dropped) {
@@ -139,20 +146,18 @@ final class ObservedSetting {
                 && !KeptFields.hasContent(KeptFields.in(target.outputs()))) {
             warnings.add(KeptFields.UNRECORDED);
         }
-        Optional<Entries> desired = target.desired().filter(question.specs()::contains);
-        List<String> arriving = desired.map(spec -> arriving(kind.read(target.address(), spec), facts))
-                .orElse(List.of());
+
         SettingReadings readings = SettingReadings.of(context);
-        readings.all()
-                .put(
-                        target.address(),
-                        new Reading(facts, question.intent().withClaims(List.of(), arriving), loses, warnings));
-        desired.ifPresent(_ -> readings.desired().put(target.address(), facts));
+        readings.all().put(target.address(), new Reading(facts, seen.intent(), loses, warnings));
+        target.desired()
+                .filter(question.specs()::contains)
+                .ifPresent(_ -> readings.desired().put(target.address(), facts));
     }
 
     private List<String> arriving(Setting setting, SettingFacts facts) {
         return setting.claims().stream()
-                .filter(claim -> facts.record(setting.record(claim)).isAnonymous()
+                .filter(claim -> facts.record(setting.record(claim)).isFormatOne()
+                        && !facts.record(setting.record(claim)).isOwnedBy(context.ownership())
                         && !question.intent().dropped().contains(claim))
                 .filter(claim -> SettingReadings.onHost(context, host)
                         .flatMap(other ->
@@ -173,7 +178,7 @@ final class ObservedSetting {
                 : seen.values().with(CHANGES, seen.changes());
         if (target.desired().isEmpty() && question.intent().phase() != Phase.REFRESH_ONLY) {
             values = values.with(
-                    "on_removal", removal.isEmpty() ? Value.NOTHING : Values.text(String.join("; ", removal)));
+                    ON_REMOVAL, removal.isEmpty() ? Value.NOTHING : Values.text(String.join("; ", removal)));
         }
         return new Observed.Present(
                 values,

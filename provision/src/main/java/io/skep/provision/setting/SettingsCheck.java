@@ -181,9 +181,9 @@ public final class SettingsCheck implements PlanCheck {
                             "Conflicting settings",
                             planned,
                             describe(other)
-                                    + (planned.setting().path().isPresent()
-                                            ? " edits this file too."
-                                            : " wants the opposite."),
+                                    + (other.kind().equals(planned.kind())
+                                            ? " would undo it."
+                                            : " edits this file too."),
                             "Remove one of them."));
         }
 
@@ -258,20 +258,36 @@ public final class SettingsCheck implements PlanCheck {
         }
 
         private void report(Planned planned, SettingChange change) {
-            // The obstacle may be what another block leaves first.
-            boolean mayClear = removed.stream()
-                    .anyMatch(gone -> !gone.address().is(planned.address().kind())
-                            && gone.setting().path().isPresent()
-                            && gone.setting().path().equals(planned.setting().path()));
-            change.refusals()
-                    .forEach(problem -> add(
-                            mayClear ? Severity.WARNING : Severity.ERROR,
-                            mayClear ? "Setting depends on a removal" : "Setting cannot be applied",
+            Optional<String> path = planned.setting().path();
+            List<Planned> samePath = removed.stream()
+                    .filter(gone -> !gone.kind().equals(planned.kind())
+                            && path.isPresent()
+                            && path.equals(gone.setting().path()))
+                    .toList();
+            samePath.stream()
+                    .filter(gone -> planned.setting().edits(gone.setting()))
+                    .forEach(gone -> add(
+                            Severity.WARNING,
+                            "Setting depends on a removal",
                             planned,
-                            problem + ".",
-                            mayClear
-                                    ? "The step fails unless the removal clears the path."
-                                    : "Correct the block, or fix the host."));
+                            "the plan compares it with the present file, but the removal of "
+                                    + gone.address().block() + " comes first.",
+                            "To see what it changes, apply the removal alone first."));
+            for (String problem : change.refusals()) {
+                // The obstacle may be a path or an ID that another block leaves first.
+                boolean mayClear = !samePath.isEmpty()
+                        || removed.stream()
+                                .anyMatch(gone -> problem.endsWith(
+                                        "belongs to " + gone.setting().subject().orElse("")));
+                add(
+                        mayClear ? Severity.WARNING : Severity.ERROR,
+                        mayClear ? "Setting depends on a removal" : "Setting cannot be applied",
+                        planned,
+                        problem + ".",
+                        mayClear
+                                ? "The step fails unless the removal clears the way."
+                                : "Correct the block, or fix the host.");
+            }
             for (String thing : change.missingThings()) {
                 boolean possible = mayBeProvided(planned, thing);
                 if (!isProvided(thing)) {

@@ -102,6 +102,59 @@ class SettingsWithAPastTest {
     }
 
     @Test
+    void a_user_loses_only_what_its_own_topology_named_and_its_plan_shows() throws Exception {
+        String seen = "cat ~carl/.ssh/authorized_keys; id -Gn carl";
+        host.exec("useradd -m -G adm carl; install -d -o carl ~carl/.ssh; echo '" + KEY
+                + "' > ~carl/.ssh/authorized_keys");
+        String before = host.exec(seen);
+        host.apply(user("carl", "keys", List.of(KEY), "groups", List.of("adm")));
+        host.switchTo("second");
+        host.apply(user("carl", "shell", "/bin/bash"));
+        host.switchTo("first");
+        assertThat(host.exec(seen)).isEqualTo(before);
+
+        assertThat(host.differences(
+                        setting("user", "renamed", "name", "carl", "keys", List.of(), "groups", List.of("mail"))))
+                .containsExactly("groups [\"adm\"]", "keys [\"" + KEY + "\"]");
+    }
+
+    @Test
+    void a_line_keeps_to_its_section_and_leaves_the_files_acl() throws Exception {
+        host.exec("""
+                printf '[a]\\nport=3\\n[b]\\nport=1\\nport=3\\n[c]\\n' > /srv/ini; chmod 600 /srv/ini
+                systemd-tmpfiles --create - <<END
+                a /srv/ini - - - - user:admin:rw
+                END
+                """);
+        String rights = "ls -l /srv/ini | cut -c -11";
+        Resource line = setting(
+                "line",
+                "a",
+                "path",
+                "/srv/ini",
+                "match",
+                "^port",
+                "content",
+                "port=3",
+                "after",
+                "^.b",
+                "before",
+                "^\\[");
+        host.apply(line);
+        assertThat(host.exec("xargs < /srv/ini; " + rights)).isEqualTo("[a] port=3 [b] port=3 [c]\n-rw-rw----+");
+        host.remove(line);
+        assertThat(host.exec("xargs < /srv/ini")).isEqualTo("[a] port=3 [b] port=1 port=3 [c]");
+    }
+
+    @Test
+    void nothing_that_a_validator_prints_stays_on_the_host() throws Exception {
+        host.apply(setting("file", "v", "path", "/checked", "content", "CANARY", "validate", List.of("cat", "%s")));
+        host.remove(setting("file", "v", "path", "/checked", "content", "CANARY"));
+        assertThat(host.exec("grep -rl CANARY /run/skep-settings /var/lib/skep || :"))
+                .isEmpty();
+    }
+
+    @Test
     void only_the_last_topology_to_leave_undoes_a_setting() throws Exception {
         List<Resource> settings = List.of(
                 user("both"),
@@ -245,6 +298,7 @@ class SettingsWithAPastTest {
 
         host.expectRefusal(
                 setting("package", "b", "names", List.of("hello"), "absent", true), "other packages need it: needy");
+        assertThat(host.exec(seen)).isEqualTo(before);
         Resource absent = setting("package", "b", "names", List.of("hello", "needy"), "absent", true);
         host.apply(absent);
         assertThat(host.exec("ls /usr/share")).doesNotContain("hello", "needy");
@@ -263,6 +317,14 @@ class SettingsWithAPastTest {
         host.driftAndRepair(masked, "systemctl unmask theirs", "absent");
         host.remove(masked);
         assertThat(host.exec(seen)).isEqualTo("enabled\nactive");
+
+        host.exec("printf '" + text + "' > /opt/linked.service; systemctl enable -q --now /opt/linked.service");
+        host.exec("systemctl disable -q theirs; systemctl enable -q --runtime theirs");
+        assertThat(host.differences(setting("unit", "f", "name", "theirs"))).containsExactly("enabled false");
+        Resource off = setting("unit", "e", "name", "linked", "enabled", false, "running", false);
+        host.apply(off);
+        host.remove(off);
+        assertThat(host.exec(seen.replace("theirs", "linked"))).isEqualTo("enabled\nactive");
 
         List<Resource> units = List.of(
                 setting("unit", "b", "name", "nap@.service", "content", text),
@@ -288,7 +350,9 @@ class SettingsWithAPastTest {
         assertThat(host.differences(mount)).contains("options \"size=8m\"");
         host.apply(mount);
         assertThat(host.exec("cat /etc/fstab")).isEqualTo("tmpfs /scratch tmpfs size=16m,nofail 0 0\n# last");
-        assertThat(host.exec("grep /scratch /proc/mounts")).contains("size=16384k");
+        host.exec("touch /scratch/kept");
+        host.apply(mount.withSpec(mount.spec().with("device", Values.text("none"))));
+        assertThat(host.exec("grep /scratch /proc/mounts; ls /scratch")).contains("size=16384k", "kept");
         host.remove(mount);
         assertThat(host.exec("cat /etc/fstab")).isEqualTo(fstab);
         assertThat(host.exec("grep /scratch /proc/mounts")).contains("size=8192k");

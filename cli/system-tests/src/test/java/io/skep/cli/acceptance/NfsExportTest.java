@@ -2,6 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +97,22 @@ class NfsExportTest {
 
     @Test
     @Order(4)
+    void the_engine_waits_for_a_server_that_starts_later() throws Exception {
+        client.exec("systemctl stop docker.socket docker && umount /mnt/media");
+        storage.exec("systemctl stop nfs-server");
+        client.exec("systemctl start --no-block docker");
+        assertThat(client.exec("systemctl show -p TimeoutUSec mnt-media.mount; systemctl is-active docker || :"))
+                .containsExactly("TimeoutUSec=infinity", "inactive");
+
+        storage.exec("systemctl start nfs-server");
+
+        Await.that("the engine runs")
+                .until(() -> client.tryExec("systemctl is-active docker").exitCode(), status -> status == 0);
+        assertThat(client.exec("findmnt -no FSTYPE /mnt/media")).containsExactly("nfs4");
+    }
+
+    @Test
+    @Order(5)
     void removing_the_module_unmounts_and_keeps_the_data() throws Exception {
         Files.delete(example.directory().resolve("nfs.hcl"));
         example.skep().succeed("apply", "-auto-approve");

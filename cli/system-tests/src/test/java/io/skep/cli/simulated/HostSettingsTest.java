@@ -283,6 +283,7 @@ class HostSettingsTest {
             line "a" { path = "/a"  content = "b"  match = "(" }                 | is not a regular expression
             line "a" { path = "/a"  content = "b"  match = "^#?" }               | matches every line
             line "a" { path = "/a"  content = self.address }                     | Set "match"
+            swap "a" { size = "1g" } line "a" { path = "/etc/fstab"  match = " swap "  absent = true } | edits this file too
             download "a" { path = "/a"  url = "https://a.test/a"  sha256 = "1" } | is not a SHA-256
             unit "a" { content = "b" } file "a" { path = "/etc/systemd/system/a.service"  content = "" } | is also managed by
             mount "a" { path = "/a"  device = "sdb" }                            | is not a device's path
@@ -304,7 +305,7 @@ class HostSettingsTest {
         Files.writeString(
                 directory.resolve("main.hcl"),
                 "host \"m\" { driver \"simulated\" {} }\nhost \"w-0\" { driver \"simulated\" {} }\n" + MOTD
-                        + block.replace("} file", "}\nfile"));
+                        + block.replaceAll("} (file|line)", "}\n$1"));
 
         SimulatedSkep.RunResult result = new SimulatedSkep(directory, new FakePace()).run("validate");
 

@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Resource;
@@ -113,6 +114,11 @@ final class StalePlanCheck {
      */
     private boolean matchesFingerprint(Address address, String fingerprint, Observed observed) {
         return fingerprint.equals(ObservedFingerprint.of(observed, digests))
+                || (observed instanceof Observed.Present present
+                        && !Kinds.isFromProvider(address.kind())
+                        && Diffing.of(types.of(address)).earlierForms(present.values()).stream()
+                                .anyMatch(form -> fingerprint.equals(ObservedFingerprint.of(
+                                        new Observed.Present(form, present.outputs()), digests))))
                 || (address.is(Kinds.HOST)
                         && observed instanceof Observed.Present(Entries values, Entries outputs)
                         && Stream.of(outputs, paths.resolve(outputs))

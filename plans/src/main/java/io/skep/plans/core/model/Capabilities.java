@@ -129,6 +129,11 @@ public final class Capabilities {
             return List.of();
         }
 
+        /** Returns the values that earlier releases may have observed for the same object, so that their saved plans are not stale. */
+        default List<Entries> earlierForms(Entries observed) {
+            return List.of();
+        }
+
         /** Returns whether an update leaves out an ignored path of the spec, instead of sending its value again. */
         default boolean leavesIgnored(List<String> path, Entries spec) {
             return false;

@@ -82,9 +82,13 @@ public record HostAccounts(SettingFacts facts) {
                 .collect(Collectors.toSet());
         long least = limit("UID_MIN", 1000);
         long most = limit("UID_MAX", 60_000);
+        // A home may be that of a directory service's user, whose range a local account must not continue.
         long first = system
                 ? limit("SYS_UID_MAX", least - 1)
-                : used.stream()
+                : Stream.concat(
+                                users().map(User::uid),
+                                former().filter(ids -> !ids.name().startsWith("/"))
+                                        .map(Former::uid))
                         .filter(id -> id >= least && id < most)
                         .mapToLong(id -> id + 1)
                         .max()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a change concerns access to its host. Such a change is on trial until skep has logged in again, and SSH takes on
@@ -26,19 +27,21 @@ public final class LockoutGuard {
     private static final Pattern ACCESS_UNIT = Pattern.compile(
             ".*(ssh|[nN]etwork|tables).*|(dropbear|netfilter|ufw|firewalld|fail2ban|sssd|wg-|tailscale|dhcpcd|wicked|connman).*");
 
-    /** The units of which one must start at boot, if one did before. */
+    public static final List<String> NETWORK_UNITS = List.of(
+            "networking.service",
+            "network.service",
+            "systemd-networkd.service",
+            "NetworkManager.service",
+            "dhcpcd.service",
+            "wicked.service",
+            "connman.service");
+
+    /** Subjects, each with the units of which one must start at boot, if one did before. */
     private static final List<List<String>> FAMILIES = List.of(
             List.of("SSH", "ssh.service", "ssh.socket", "sshd.service", "sshd.socket", "dropbear.service"),
-            List.of(
-                    "the network",
-                    "networking.service",
-                    "network.service",
-                    "systemd-networkd.service",
-                    "NetworkManager.service",
-                    "dhcpcd.service",
-                    "wicked.service",
-                    "connman.service"));
+            Stream.concat(Stream.of("the network"), NETWORK_UNITS.stream()).toList());
 
+    private final String login;
     private final String home;
     private final Set<String> harmless = new HashSet<>();
     private boolean onTrial;
@@ -48,6 +51,7 @@ public final class LockoutGuard {
     private Optional<String> readAtBoot = Optional.empty();
 
     LockoutGuard(SettingFacts facts, String login) {
+        this.login = login;
         home = new HostAccounts(facts).user(login).map(HostAccounts.User::home).orElse("/root");
     }
 
@@ -57,6 +61,10 @@ public final class LockoutGuard {
 
     public void requireTrial() {
         onTrial = true;
+    }
+
+    public void editsAccount(String name) {
+        onTrial |= name.equals(login);
     }
 
     /** Exempts a path of which the kind knows that it cannot affect skep's own login. */

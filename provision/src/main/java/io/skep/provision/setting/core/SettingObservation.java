@@ -136,6 +136,14 @@ public final class SettingObservation {
         set(field, observed, _ -> false);
     }
 
+    /** Sets a list of which the host may have items even if no spec has the field, as after the block was renamed. */
+    public void setItems(String field, List<String> observed, Predicate<Entries> describesHost) {
+        set(field, Values.texts(observed), describesHost);
+        if (!observed.isEmpty() && specs().noneMatch(spec -> spec.entries().containsKey(field))) {
+            change(field, Values.texts(observed), Value.NOTHING);
+        }
+    }
+
     public void setText(String field, String observed, Predicate<String> describesHost) {
         set(
                 field,

@@ -104,6 +104,20 @@ public final class UndoRecord {
         actions.run(function, arguments);
     }
 
+    /** Returns a list that each topology keeps for itself. Format 1 has one for all, which is that of the first. */
+    public List<String> ownLines(String note, SettingIntent intent) {
+        String own = note + "." + intent.owner().lineage();
+        return lines(has(own) || !intent.arriving().isEmpty() ? own : note);
+    }
+
+    public void putOwn(String note, SettingIntent intent, List<String> lines) {
+        String own = note + "." + intent.owner().lineage();
+        if (!has(own) && intent.arriving().isEmpty()) {
+            remove(note);
+        }
+        put(own, lines);
+    }
+
     public void add(String note, String line) {
         put(
                 note,
@@ -139,7 +153,7 @@ public final class UndoRecord {
     }
 
     /** Returns whether some topology manages the thing, and the host does not say which. */
-    public boolean isAnonymous() {
+    private boolean isAnonymous() {
         return isFormatOne() && owners.isEmpty();
     }
 

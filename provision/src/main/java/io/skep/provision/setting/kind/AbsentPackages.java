@@ -5,6 +5,7 @@ import static io.skep.provision.setting.kind.PackageSetting.with;
 
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.LockoutGuard;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
@@ -13,6 +14,7 @@ import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.core.SettingScript;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +22,21 @@ import java.util.stream.Stream;
 record AbsentPackages(List<String> names) implements Setting {
 
     private static final String ABSENT = "=absent";
+
+    /** The packages that configure the network, with their units. A removed package may leave its unit enabled. */
+    private static final Map<String, String> NETWORK = Map.of(
+            "ifupdown", "networking.service",
+            "ifupdown2", "networking.service",
+            "network-scripts", "network.service",
+            "systemd-networkd", "systemd-networkd.service",
+            "network-manager", "NetworkManager.service",
+            "NetworkManager", "NetworkManager.service",
+            "dhcpcd", "dhcpcd.service",
+            "wicked-service", "wicked.service",
+            "connman", "connman.service");
+
+    private static final String OF_BOOT =
+            "(netplan|dhcpcd|grub|shim|linux-image|kernel|systemd|initramfs|dracut|cloud-init).*|(isc-)?dhcp-client|udev|lvm2|mdadm";
 
     @Override
     public List<String> claims() {
@@ -65,6 +82,9 @@ record AbsentPackages(List<String> names) implements Setting {
                 .toList();
         script.run("say_packages", all);
         all.forEach(name -> script.record(automaticRecord(name)));
+        if (names.stream().anyMatch(NETWORK::containsKey)) {
+            LockoutGuard.NETWORK_UNITS.forEach(script::unit);
+        }
         if (intent.phase() == SettingIntent.Phase.PLAN) {
             script.run("say_dependents", SettingScript.digest(names.toString()), names);
         }
@@ -83,6 +103,7 @@ record AbsentPackages(List<String> names) implements Setting {
         SettingFacts facts = change.facts();
         List<String> installed = with(facts, "installed", names);
         with(facts, "held", installed).forEach(name -> change.refuse(name + " is held"));
+        checkBoot(change, installed);
         List<String> dependents = facts.all("dependent", SettingScript.digest(names.toString()));
         if (!dependents.isEmpty()) {
             change.warn(
@@ -100,9 +121,30 @@ record AbsentPackages(List<String> names) implements Setting {
         if (!installed.isEmpty()) {
             change.guard().requireTrial();
         }
-        runFor(change, installed, "undo", "install_packages");
+        runFor(change, with(facts, "automatic", installed), "undo", "mark_packages", "auto");
+        runFor(change, installed, "undo", "reinstall");
         runFor(change, installed, "remove_packages");
         remove(change);
+    }
+
+    /** The host keeps its addresses and its kernel until then, so the trial passes. */
+    private static void checkBoot(SettingChange change, List<String> installed) {
+        List<String> enabled = LockoutGuard.NETWORK_UNITS.stream()
+                .filter(unit ->
+                        change.facts().unit(unit).boots() || change.facts().has("runtime", unit))
+                .toList();
+        List<String> going = installed.stream()
+                .flatMap(name -> Stream.ofNullable(NETWORK.get(name)))
+                .toList();
+        if (!enabled.isEmpty() && going.containsAll(enabled)) {
+            change.refuse("only " + Wording.list(enabled, 3)
+                    + " starts the network at boot. Enable another unit for that, and apply that first");
+        }
+        installed.stream()
+                .filter(name -> NETWORK.containsKey(name) || name.matches(OF_BOOT))
+                .forEach(name -> change.warn(LockoutGuard.atNextBoot(
+                        "the host may miss " + name + " at the next boot",
+                        "Add reboot = true, and try one host first with -target.")));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.HostText;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,12 +100,18 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
                 .findFirst();
     }
 
+    /** Returns the lines that this topology last gave the account, which go when its block no longer has them. */
+    static List<String> named(UndoRecord record, SettingIntent intent) {
+        return record.ownLines(NAMED, intent);
+    }
+
     /** Does nothing for a block that has never listed keys. */
     void set(SettingChange change, Optional<List<String>> listed, long uid, long gid, boolean created) {
         UndoRecord record = change.record();
         List<String> keys = listed.orElse(List.of());
-        List<String> named = record.lines(NAMED);
+        List<String> named = named(record, change.intent());
         if (listed.isEmpty() && named.isEmpty()) {
+            record.putOwn(NAMED, change.intent(), keys);
             return;
         } else if (isLinked) {
             // Root must not follow a link that the user controls.
@@ -117,23 +124,27 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
         List<String> unwanted = observe(named, keys, created).stream()
                 .filter(line -> !keys.contains(line))
                 .toList();
+        List<String> revoked = unwanted.stream()
+                .map(AuthorizedKeys::body)
+                .filter(key -> !bodies.contains(key))
+                .toList();
         List<String> absent = new ArrayList<>(keys);
         absent.removeAll(present());
         // A key that leaves the block is revoked, and does not come back with the block's removal.
         record.put(
                 REPLACED,
                 Stream.concat(record.lines(REPLACED).stream(), created ? Stream.empty() : unwanted.stream())
-                        .filter(line -> bodies.contains(body(line))
+                        .filter(line -> !revoked.contains(body(line))
                                 && !record.lines(ADDED).contains(line))
                         .distinct()
                         .toList());
         record.put(
                 ADDED,
                 Stream.concat(record.lines(ADDED).stream(), absent.stream())
-                        .filter(keys::contains)
+                        .filter(line -> !unwanted.contains(line))
                         .distinct()
                         .toList());
-        record.put(NAMED, keys);
+        record.putOwn(NAMED, change.intent(), keys);
         List<String> lines = edit(unwanted, absent);
         absent.forEach(key -> lines.add(HostText.encode(key)));
         if (!lines.equals(text.raw())) {

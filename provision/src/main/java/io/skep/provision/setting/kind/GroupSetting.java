@@ -40,6 +40,9 @@ record GroupSetting(Optional<String> name, Optional<Long> gid, boolean system) i
 
     static final String CREATED = "created";
 
+    /** The engine's socket needs this group. */
+    static final String DOCKER = "docker";
+
     static String recordOf(String group) {
         return "group/" + SettingScript.digest(group);
     }
@@ -109,7 +112,7 @@ record GroupSetting(Optional<String> name, Optional<Long> gid, boolean system) i
         accounts.group(name.orElseThrow()).ifPresent(group -> {
             if (!change.record().has(CREATED)) {
                 change.tell("the group stays");
-            } else if (group.name().equals("docker")) {
+            } else if (group.name().equals(DOCKER)) {
                 change.tell("the group stays, because the engine's socket needs it");
             } else {
                 change.tell("the group is deleted, unless it still has members");

@@ -5,12 +5,13 @@ import static io.skep.plans.schema.Attribute.required;
 import static io.skep.provision.setting.core.SettingKind.CONTENT;
 import static io.skep.provision.setting.core.SettingKind.FLAG;
 import static io.skep.provision.setting.core.SettingKind.TEXT;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.hcl.codec.RegexSize;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -27,14 +28,12 @@ import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -64,56 +63,24 @@ record LineSetting(
                                             TEXT,
                                             "A regular expression for the lines that it replaces. Default: the line itself.")
                                     .replacing(),
-                            optional("after", TEXT, "A new line goes after the last one that matches this. One must."),
                             optional(
-                                    "before",
-                                    TEXT,
-                                    "A new line goes before the first one that matches this. Default: at the end."),
+                                            "after",
+                                            TEXT,
+                                            "Limits the block to the lines after the first that matches this. One must.")
+                                    .replacing(),
+                            optional(
+                                            "before",
+                                            TEXT,
+                                            "Limits it to the lines before the next that matches this, if one does.")
+                                    .replacing(),
                             optional("absent", FLAG, "Whether no line may match. Default: false.")
                                     .replacing(),
                             FileSetting.VALIDATE))
             .normalizedBy(LineSetting::withMatch)
-            .controlledBy("after", "before", "validate");
+            .controlledBy("validate");
 
     private static final String WRITTEN = "written";
     private static final String REPLACED = "replaced";
-
-    /** A line that skep took away. Its neighbors are digests, which find its place after other lines have come or gone. */
-    private record Taken(int index, String previous, String next, String raw) {
-
-        static Taken at(List<String> lines, int index) {
-            return new Taken(index, digestAt(lines, index - 1), digestAt(lines, index + 1), lines.get(index));
-        }
-
-        static Taken parse(String note) {
-            String[] fields = note.split(":", -1);
-            return new Taken(
-                    Integer.parseInt(fields[0]),
-                    fields[1],
-                    fields[2],
-                    new String(Base64.getDecoder().decode(fields[3]), ISO_8859_1));
-        }
-
-        String note() {
-            return index + ":" + previous + ":" + next + ":"
-                    + Base64.getEncoder().encodeToString(raw.getBytes(ISO_8859_1));
-        }
-
-        /** Returns the gap that has most of its neighbors, and of those the nearest to where it was. */
-        int placeIn(List<String> lines) {
-            return IntStream.rangeClosed(0, lines.size())
-                    .boxed()
-                    .min(Comparator.comparingInt(
-                                    (Integer gap) -> (digestAt(lines, gap - 1).equals(previous) ? 0 : 1)
-                                            + (digestAt(lines, gap).equals(next) ? 0 : 1))
-                            .thenComparingInt(gap -> Math.abs(gap - index)))
-                    .orElseThrow();
-        }
-
-        private static String digestAt(List<String> lines, int index) {
-            return index < 0 || index >= lines.size() ? "" : digest(HostText.decode(lines.get(index)));
-        }
-    }
 
     /** The pattern identifies the line, so that another content is an update. */
     private static Entries withMatch(Entries spec) {
@@ -136,12 +103,25 @@ record LineSetting(
 
     @Override
     public Optional<String> subject() {
-        return path.flatMap(file -> match.map(pattern -> pattern + " in " + file));
+        return path.flatMap(file -> match.map(pattern ->
+                pattern + " in " + file + after.map(" after "::concat).orElse("")
+                        + before.map(" before "::concat).orElse("")));
     }
 
     @Override
     public String record(String claim) {
         return "line/" + SettingScript.digest(claim);
+    }
+
+    @Override
+    public String script() {
+        return SettingScript.load(LineSetting.class, "line.sh");
+    }
+
+    @Override
+    public boolean isReadable(RefreshTarget target, Entries spec) {
+        return subject().isPresent()
+                && Stream.of("after", "before").map(spec::get).noneMatch(OpaqueValues::containsUnknown);
     }
 
     @Override
@@ -155,12 +135,15 @@ record LineSetting(
                 "match",
                 problems.isSet("match"),
                 "Set \"match\". Only content that is known and not sensitive can identify its line.");
-        problems.require(
-                "after",
-                !problems.isSet("after") || !problems.isSet("before"),
-                "Set only one of \"after\" and \"before\".");
+
         Map.of("match", match, "after", after, "before", before)
                 .forEach((field, pattern) -> pattern.ifPresent(text -> checkPattern(problems, field, text)));
+        if (problems.errors().isEmpty() && !absent) {
+            problems.require(
+                    "before",
+                    before.flatMap(pattern -> content.filter(finder(pattern))).isEmpty(),
+                    "\"before\" must not match the line itself.");
+        }
         FileSetting.checkValidation(problems, validate);
     }
 
@@ -185,13 +168,65 @@ record LineSetting(
     @Override
     public void query(SettingScript script, SettingIntent intent) {
         script.run("say_text", path);
+        sshdKeyword().ifPresent(keyword -> script.run("say_sshd_setting", keyword));
     }
 
     /** Returns the lines that the block is about. What skep wrote is among them even if the pattern does not match it. */
     private List<Integer> selected(HostText text, UndoRecord record) {
-        return text.find(finder(match.orElseThrow())
-                .or(line -> !absent && content.equals(Optional.of(line)))
-                .or(line -> digest(line).equals(record.text(WRITTEN))));
+        return section(text)
+                .find(finder(match.orElseThrow())
+                        .or(line -> !absent && content.equals(Optional.of(line)))
+                        .or(line -> digest(line).equals(record.text(WRITTEN))));
+    }
+
+    /** The lines from {@code start} up to {@code end}. */
+    private record Section(HostText text, int start, int end) {
+        List<Integer> find(Predicate<String> matches) {
+            return text.find(matches).stream()
+                    .filter(index -> index >= start && index < end)
+                    .toList();
+        }
+    }
+
+    private Section section(HostText text) {
+        int size = text.raw().size();
+        int start = after.map(pattern -> text.find(finder(pattern)).stream()
+                        .findFirst()
+                        .map(index -> index + 1)
+                        .orElse(size))
+                .orElse(0);
+        return new Section(
+                text,
+                start,
+                before.flatMap(pattern -> new Section(text, start, size)
+                                .find(finder(pattern)).stream().findFirst())
+                        .orElse(size));
+    }
+
+    /** Returns the keyword of a line in sshd's main file, unless sshd adds up the lines that have it. */
+    private Optional<String> sshdKeyword() {
+        return content.filter(_ -> !absent && after.isEmpty() && path.equals(Optional.of("/etc/ssh/sshd_config")))
+                .map(line -> line.strip().split("[\\s=]", 2)[0])
+                .filter(
+                        word -> word.matches(
+                                "(?i)(?!(Port|ListenAddress|AcceptEnv|Subsystem|Include|Match|Host(Key|Certificate)|(Allow|Deny)(Users|Groups))$)[a-z0-9]+"));
+    }
+
+    /** sshd takes the first value, and its main file usually begins by including the others. */
+    private void warnOfOverride(SettingObservation seen, HostText text) {
+        List<Integer> includes = text.find(line -> line.matches("(?i)\\s*Include\\s.*sshd_config\\.d/.*"));
+        List<Integer> own = selected(text, seen.facts().record(record(subject().orElseThrow())));
+        sshdKeyword()
+                .flatMap(keyword -> seen.facts().first("sshd_setting", keyword))
+                .map(found -> found.split(":", 2))
+                .filter(found -> !includes.isEmpty() && (own.isEmpty() || includes.getFirst() < own.getFirst()))
+                .filter(found -> !found[1].strip()
+                        .replaceAll("\\s+", " ")
+                        .equalsIgnoreCase(content.orElse("").strip()))
+                .ifPresent(found -> seen.warn(
+                        "sshd does not use this line",
+                        found[0] + " has the same setting, and sshd reads that first.",
+                        "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf."));
     }
 
     private Optional<String> found(SettingFacts facts) {
@@ -222,6 +257,7 @@ record LineSetting(
                 .flatMap(other -> other.found(seen.facts()))
                 .ifPresent(
                         there -> seen.change("newly_matched", seen.hide(Values.text(there)), seen.configured(CONTENT)));
+        next.ifPresent(desired -> desired.warnOfOverride(seen, HostText.of(seen.facts(), desired.path.orElseThrow())));
         return absent || lines.isPresent();
     }
 
@@ -235,20 +271,11 @@ record LineSetting(
         } else if (text.file().isEmpty() && !absent) {
             change.missing("file " + text.path());
         }
-        // The line that stays in place comes first.
-        selected.stream()
-                .filter(index -> !absent
-                        && content.equals(Optional.of(HostText.decode(text.raw().get(index)))))
-                .findFirst()
-                .ifPresent(exact -> {
-                    selected.remove(/* element */ exact);
-                    selected.addFirst(exact);
-                });
         if (!record.has(REPLACED) || (absent && record.lines(REPLACED).isEmpty())) {
             record.put(
                     REPLACED,
                     selected.stream()
-                            .map(index -> Taken.at(text.raw(), index).note())
+                            .map(index -> TakenLine.at(text.raw(), index).note())
                             .toList());
         }
         List<String> lines = new ArrayList<>(text.raw());
@@ -268,15 +295,13 @@ record LineSetting(
         text.write(change, lines, FileOwner.UNCHANGED, FileSetting.validation(validate));
     }
 
+    /** A new line ends its section, if that has an end, and otherwise follows the last match of {@code after}. */
     private int place(SettingChange change, HostText text) {
-        List<Integer> anchors = after.or(() -> before)
-                .map(pattern -> text.find(finder(pattern)))
-                .orElse(List.of());
+        List<Integer> anchors = after.map(pattern -> text.find(finder(pattern))).orElse(List.of());
         if (anchors.isEmpty()) {
             after.filter(_ -> text.file().isPresent()).ifPresent(pattern -> change.missing(anchor(pattern)));
-            return text.raw().size();
         }
-        return after.isPresent() ? anchors.getLast() + 1 : anchors.getFirst();
+        return anchors.isEmpty() || before.isPresent() ? section(text).end() : anchors.getLast() + 1;
     }
 
     private String anchor(String pattern) {
@@ -287,9 +312,14 @@ record LineSetting(
     public void remove(SettingChange change) {
         HostText text = HostText.of(change.facts(), path.orElseThrow());
         UndoRecord record = change.record();
-        List<Taken> taken = new ArrayList<>(
-                record.lines(REPLACED).stream().map(Taken::parse).toList());
-        List<Integer> own = text.find(line -> digest(line).equals(record.text(WRITTEN)));
+        List<TakenLine> taken = new ArrayList<>(
+                record.lines(REPLACED).stream().map(TakenLine::parse).toList());
+        // Another block may have taken its section's first line away.
+        Section section =
+                after.filter(pattern -> text.find(finder(pattern)).isEmpty()).isPresent()
+                        ? new Section(text, 0, text.raw().size())
+                        : section(text);
+        List<Integer> own = section.find(line -> digest(line).equals(record.text(WRITTEN)));
         boolean isIntact = absent ? selected(text, record).isEmpty() : !own.isEmpty();
         if (!record.has(REPLACED) || text.file().flatMap(HostFile::base64).isEmpty() || !isIntact) {
             change.tell("the file stays as it is, because the line is no longer as skep left it");
@@ -320,8 +350,13 @@ record LineSetting(
                         line.path.equals(path)
                                 && !line.absent
                                 && !line.subject().equals(subject())
+                                && (after.isEmpty()
+                                        ? before.isEmpty() || line.after.isEmpty()
+                                        : after.equals(line.after))
                                 && line.content.filter(this::selects).isPresent();
                     case FileSetting file -> file.path().equals(path) && !file.createOnly();
+                    case MountSetting mount -> path.get().equals(FstabEntry.PATH) && selects(mount.sampleEntry());
+                    case SwapSetting swap -> path.get().equals(FstabEntry.PATH) && selects(swap.entry());
                     case LinkSetting _ -> false;
                     case FileSetting.Absent _ -> !absent && other.path().equals(path);
                     default -> other.holds().contains("path " + path.get());

@@ -47,7 +47,7 @@ record LinkSetting(Optional<String> path, Optional<String> target) implements Se
     @Override
     public void validate(SettingProblems problems) {
         problems.match("target", target.stream(), "[^\\p{Cntrl}]+", "a path");
-        problems.require("target", target.isEmpty() || !target.equals(path), "A link cannot point to itself.");
+        problems.require("target", path.isEmpty() || !destination().equals(path), "A link cannot point to itself.");
     }
 
     @Override

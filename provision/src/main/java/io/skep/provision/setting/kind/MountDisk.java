@@ -53,7 +53,8 @@ record MountDisk(SettingFacts facts, String device) {
                     + ", and skep never formats a device with data");
         } else if (!facts.has("blank", device)) {
             change.refuse(
-                    device + " has no known file system but is not blank, and skep never formats a device with data");
+                    device + " has no known file system but is not blank, and skep never formats a device with data."
+                            + " If it holds nothing, as after a crash during mkfs, format it by hand");
         } else if (obstacle.isPresent()) {
             change.refuse(device + obstacle.get());
         } else {

@@ -82,6 +82,16 @@ public record MountSetting(
         return type.matches("ext[234]|xfs|btrfs");
     }
 
+    /** Its source is only a label. */
+    private static boolean isInMemory(String type) {
+        return type.matches("tmpfs|ramfs");
+    }
+
+    /** Returns a line like the one that the block puts in fstab. */
+    String sampleEntry() {
+        return String.join(" ", device.orElse(""), FstabEntry.escape(path.orElse("")), type, options + ",nofail 0 0");
+    }
+
     private boolean isShare() {
         return type.matches("nfs.*|cifs|smb3|glusterfs|ceph|ocfs2|fuse\\..*");
     }
@@ -172,7 +182,7 @@ public record MountSetting(
             String found = effective(FstabEntry.field(line, 3));
             seen.setText(
                     OPTIONS,
-                    found.replaceAll("(pass\\w*|secret)=[^,]*", "$1=(hidden)"),
+                    found.replaceAll("((pass\\w*|secret)=|%)[^,]*", "$1(hidden)"),
                     given -> effective(given).equals(found));
             if (added(facts).endsWith(PATIENCE) && fstab.isRecorded(record) && !line.contains(PATIENCE)) {
                 seen.willBe(WAITS_FOR_SERVER);
@@ -264,11 +274,17 @@ public record MountSetting(
                 && !previous.isEmpty()
                 && !line.equals(Optional.of(entry))
                 && (formats
-                        || !FstabEntry.field(previous, 0).equals(source)
+                        || (!isInMemory(type) && !FstabEntry.field(previous, 0).equals(source))
                         || !FstabEntry.field(previous, 2).equals(FstabEntry.field(entry, 2))
                         || (isShare()
                                 && !effective(FstabEntry.field(previous, 3)).equals(wanted)));
         if (detaches) {
+            if (facts.has("filled", point())) {
+                change.warn(
+                        "Mount loses its files",
+                        point() + " is in memory, and is unmounted for its new type.",
+                        "Copy what you need first.");
+            }
             change.run("detach", point());
         }
         if (formats) {
@@ -397,9 +413,7 @@ public record MountSetting(
                     .filter(now -> !FstabEntry.field(now, 3).equals(record.text(EXISTED)))
                     .ifPresent(now -> remount(change, now, record.text(EXISTED)));
         } else {
-            if (type.matches("tmpfs|ramfs")
-                    && mounted.isPresent()
-                    && change.facts().has("filled", point())) {
+            if (isInMemory(type) && mounted.isPresent() && change.facts().has("filled", point())) {
                 change.lose("it is unmounted, and its files are lost");
             } else {
                 change.tell("it is unmounted, and its data stays");

@@ -43,6 +43,10 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         return path.orElseThrow();
     }
 
+    String entry() {
+        return FstabEntry.escape(path.orElse("")) + " none swap sw,nofail 0 0";
+    }
+
     @Override
     public String record(String claim) {
         return "swap/" + SettingScript.digest(claim);
@@ -102,7 +106,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         if (!fits || !swapping) {
             change.run("start_swap", file());
         }
-        FstabEntry.of(facts, 0, file()).set(change, record, FstabEntry.escape(file()) + " none swap sw,nofail 0 0");
+        FstabEntry.of(facts, 0, file()).set(change, record, entry());
     }
 
     private void checkPlace(SettingChange change, Optional<HostFile> found, long bytes) {

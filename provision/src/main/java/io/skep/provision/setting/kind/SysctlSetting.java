@@ -255,6 +255,8 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                             .isEmpty();
             if (key.matches(OF_ENGINE) && change.facts().has("engine") && now.equals(Optional.of("1"))) {
                 change.tell(key + " stays on, because the engine needs it");
+            } else if (key.matches("vm\\.dirty(_background)?_bytes") && earlier.equals("0")) {
+                change.tell(key + " stays until the next boot, because the kernel does not accept its earlier value");
             } else if (record.has(EARLIER) && now.isPresent() && !isOthers) {
                 change.tell("the earlier values are restored");
                 if (!now.get().equals(earlier)) {

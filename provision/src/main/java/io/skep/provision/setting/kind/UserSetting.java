@@ -76,12 +76,9 @@ record UserSetting(
     private static final String CREATED = "created";
     private static final String CREATED_GROUP = "created-group";
     private static final String GROUPS = "groups";
-    private static final String ADDED_GROUPS = "added-groups";
+
     private static final String SHELL = "shell";
     private static final String BASH = "/bin/bash";
-
-    /** The engine's packages would create this group, but may come later. Its socket needs it. */
-    private static final String DOCKER = "docker";
 
     UserSetting {
         keys = keys.map(AuthorizedKeys::lines);
@@ -165,17 +162,15 @@ record UserSetting(
                 "sudo",
                 Values.bool(rule.isPresent()
                         && (SudoRule.isManaged(record) || forms.stream().anyMatch(UserSetting::sudo))));
-        seen.set(
-                GROUPS,
-                Values.texts(facts.all("member", user()).stream()
-                        .filter(group -> forms.stream().anyMatch(form -> form.groups.contains(group)))
-                        .distinct()
-                        .sorted()
-                        .toList()));
-        List<String> found = file.observe(keys.orElse(List.of()), wanted, record.has(CREATED));
-        seen.set(
+        new Memberships(facts, user()).observe(seen, record, forms.stream().flatMap(form -> form.groups.stream()));
+        List<String> named = Stream.concat(
+                        keys.orElse(List.of()).stream(), AuthorizedKeys.named(record, seen.intent()).stream())
+                .toList();
+        boolean hasKeys = forms.getLast().keys.isPresent() || !named.isEmpty();
+        List<String> found = file.observe(named, wanted, hasKeys && record.has(CREATED));
+        seen.setItems(
                 "keys",
-                Values.texts(found),
+                found,
                 spec -> AuthorizedKeys.lines(
                                 OpaqueValues.texts(spec.get("keys")).toList())
                         .equals(found));
@@ -221,10 +216,10 @@ record UserSetting(
             if (!change.record().has(SHELL)) {
                 change.record().put(SHELL, account.shell());
             }
-            edit(change, "set_shell", user(), shell);
+            setShell(change, shell.orElseThrow());
         }
         if (applies.test(GROUPS)) {
-            setGroups(change, accounts, account);
+            new Memberships(facts, user()).set(change, groups);
         }
         if (applies.test("keys")) {
             AuthorizedKeys.of(facts, user())
@@ -240,11 +235,9 @@ record UserSetting(
         }
     }
 
-    private void edit(SettingChange change, String function, Object... arguments) {
-        if (user().equals(change.intent().login())) {
-            change.guard().requireTrial();
-        }
-        change.run(function, arguments);
+    private void setShell(SettingChange change, String program) {
+        change.guard().editsAccount(user());
+        change.run("set_shell", user(), program);
     }
 
     /** A user who returns gets the IDs that own the home. Anyone else gets IDs that own no leaver's files. */
@@ -302,6 +295,7 @@ record UserSetting(
         }
         accounts.former()
                 .filter(ids -> uid.isPresent()
+                        && accounts.user(id).isEmpty()
                         && ids.uid() == id
                         && !ids.name().equals(user())
                         && !ids.name().equals(path))
@@ -310,39 +304,6 @@ record UserSetting(
                         "New account gets a leaver's files",
                         "the UID " + id + " was that of " + ids.name() + ".",
                         "Unless that is meant, choose another uid."));
-    }
-
-    private void setGroups(SettingChange change, HostAccounts accounts, User account) {
-        UndoRecord record = change.record();
-        List<String> member = change.facts().all("member", user());
-        record.lines(GROUPS).stream()
-                .filter(group -> !groups.contains(group))
-                .forEach(group -> leave(change, account, group));
-        record.put(
-                ADDED_GROUPS,
-                record.lines(ADDED_GROUPS).stream().filter(groups::contains).toList());
-        for (String group : groups) {
-            boolean isOwn = group.equals(user()) && accounts.user(user()).isEmpty();
-            if (!member.contains(group) && !isOwn) {
-                if (accounts.group(group).isEmpty() && group.equals(DOCKER)) {
-                    edit(change, "add_group", group);
-                } else if (accounts.group(group).isEmpty()) {
-                    change.missing("group " + group);
-                }
-                record.add(ADDED_GROUPS, group);
-                edit(change, "join_group", user(), group);
-            }
-        }
-        record.put(GROUPS, groups);
-    }
-
-    private void leave(SettingChange change, User account, String group) {
-        if (new HostAccounts(change.facts())
-                .group(group)
-                .filter(found -> found.members().contains(account.name()))
-                .isPresent()) {
-            edit(change, "leave_group", user(), group);
-        }
     }
 
     private void setSudo(SettingChange change) {
@@ -383,16 +344,16 @@ record UserSetting(
             delete(change, accounts, account.get());
         } else if (account.isPresent()) {
             change.tell("the account stays, without what skep added");
-            record.lines(ADDED_GROUPS).forEach(group -> leave(change, account.get(), group));
+            new Memberships(change.facts(), user()).restore(change);
             if (record.has(SHELL)
                     && !change.keeps(SHELL)
                     && !record.text(SHELL).equals(account.get().shell())) {
-                edit(change, "set_shell", user(), record.text(SHELL));
+                setShell(change, record.text(SHELL));
             }
         }
         if (rule.isAdded(record)) {
             List<String> remaining = new ArrayList<>(change.facts().all("member", user()));
-            remaining.removeAll(record.lines(ADDED_GROUPS));
+            remaining.removeAll(Memberships.added(record));
             if (isLogin
                     && !user().equals("root")
                     && rule.otherGrants(record, remaining).isEmpty()) {
@@ -425,7 +386,7 @@ record UserSetting(
             }
             if (madeGroup
                     && !block.exists()
-                    && !user().equals(DOCKER)
+                    && !user().equals(GroupSetting.DOCKER)
                     && accounts.usersOf(group, user()).isEmpty()) {
                 change.run("delete_group", user());
             } else {

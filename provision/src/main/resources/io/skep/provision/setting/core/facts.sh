@@ -96,9 +96,10 @@ say_account() { say_each account "$(getent passwd "$1")"; }
 say_group() { say_each group "$(getent group "$1")"; }
 say_program() { if has "$1"; then say_of program "$1"; fi; }
 
-# Sets loaded, active, failed, boots and masked, and also fixed (it cannot be enabled) and brief (it ends by design).
+# Sets loaded, active, failed, boots and masked, and also fixed (it cannot be enabled), brief (it ends by design)
+# and runtime (it is enabled until the next boot, when a generator such as netplan's may enable it again).
 unit_state() {
-    loaded=false active=false failed=false boots=false masked=false fixed=false brief=false
+    loaded=false active=false failed=false boots=false masked=false fixed=false brief=false runtime=false
     case $init:$1 in
     systemd:*@.*)
         # Only a template's instances have a state.
@@ -110,7 +111,7 @@ unit_state() {
         listed LoadState=not-found "$shown" || loaded=true
         if listed LoadState=masked "$shown"; then masked=true; fi
         case $shown in *ActiveState=active* | *ActiveState=reloading*) active=true ;; *ActiveState=failed* | *ActiveState=activating*) failed=true ;; esac
-        case $shown in *FileState=enabled*) boots=true ;; *FileState=static* | *FileState=generated* | *FileState=alias* | *FileState=indirect*) fixed=true ;; esac
+        case $shown in *FileState=enabled-runtime*) runtime=true ;; *FileState=enabled*) boots=true ;; *FileState=static* | *FileState=generated* | *FileState=alias* | *FileState=indirect*) fixed=true ;; esac
         if listed Type=oneshot "$shown" && listed RemainAfterExit=no "$shown"; then brief=true; fi ;;
     *)
         [ -x "/etc/init.d/${1%.service}" ] || return 0
@@ -123,6 +124,7 @@ unit_state() {
 say_unit() {
     unit_state "$1"
     say_of unit "$1" "$loaded $active $boots $masked $fixed $brief"
+    if $runtime; then say_of runtime "$1"; fi
 }
 
 unit_command() {

@@ -8,6 +8,9 @@ is_mount_point() { POINT=$1 awk '{ gsub(/\\040/, " ", $2) } $2 == ENVIRON["POINT
 
 # Renames $staged to a path. A file that is itself a mount point can only be overwritten.
 put() {
+    if [ -L "$1" ] && [ -d "$1" ]; then
+        if mv -fT "$staged" "$1" 2> /dev/null; then return; fi
+    fi
     if [ -d "$1" ]; then rm "$1"; fi
     if mv -f "$staged" "$1" 2> /dev/null; then return; fi
     if ! is_mount_point "$1" || [ -L "$staged" ]; then mv -f "$staged" "$1"; return; fi
@@ -55,6 +58,12 @@ touched() {
 install_file() {
     chown "$2:$3" "$staged"
     chmod "$4" "$staged"
+    # Without its ACL, a file's group would get the rights of the mask. BusyBox cannot copy one.
+    if [ -f "$1" ] && [ ! -L "$1" ]; then
+        copied=xattr
+        [ "$(stat -c %u:%g:%a "$1")" != "$(stat -c %u:%g:%a "$staged")" ] || copied=mode,xattr
+        cp --attributes-only --preserve=$copied "$1" "$staged" 2> /dev/null || :
+    fi
     if [ -n "${5-}" ]; then
         (eval "exec $5") > "$log" 2>&1 || die "validate rejected the new content of $1: $(tail -n 10 "$log")"
     fi

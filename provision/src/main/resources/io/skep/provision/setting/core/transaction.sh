@@ -42,7 +42,7 @@ quietly() {
 # changed since. Its records are in place, so the next apply finishes it.
 settle() {
     umask 022
-    mkdir -p "$store" "$run/due" && chmod 700 "$store" && exec 9> "$run/lock" && flock 9 || exit 1
+    mkdir -p "$store" "$run/due" && chmod 700 "$store" "$run" && exec 9> "$run/lock" && flock 9 || exit 1
     if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; elif [ -e "$trial" ]; then finish; fi
 }
 
@@ -97,7 +97,7 @@ revert() {
     if [ $whole != 0 ]; then
         kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
         # shellcheck disable=SC2086
-        rm -f "$trial/armed" $boot_hooks
+        rm -f "$trial/armed" $boot_hooks "$log"
         mv "$trial" "$kept" && say kept "$kept"
         return 4
     fi
@@ -109,7 +109,7 @@ revert() {
 finish() {
     play "$(backward tidy)" > /dev/null
     # shellcheck disable=SC2086
-    rm -rf "$trial/armed" $boot_hooks "$trial"
+    rm -rf "$trial/armed" $boot_hooks "$trial" "$log"
 }
 
 # guard SECONDS: starts the timer that reverts this change unless skep logs in again and confirms it. A boot reverts it too.
@@ -132,7 +132,7 @@ guard() {
 
 # watch_trial TOKEN SECONDS
 watch_trial() {
-    mkdir -p "$run"
+    (umask 077 && mkdir -p "$run")
     flock "$run/lock" true
     sleep "$2"
     exec 9> "$run/lock"

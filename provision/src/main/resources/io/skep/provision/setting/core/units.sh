@@ -24,13 +24,21 @@ set_unit() {
     unit_state "$1"
     case $fixed:$boots:$2 in
     false:false:true) undo set_unit "$1" false ''; control enable "$1"; changed=yes ;;
-    false:true:false) after control enable "$1"; control disable "$1"; changed=yes ;;
+    false:true:false) after control enable "$1"; disable_unit "$1"; changed=yes ;;
     esac
     case $brief:$active:$failed:$3 in
     false:false:*:true) undo set_unit "$1" '' false; control start "$1"; changed=yes ;;
     false:true:*:false) after control start "$1"; control stop "$1"; changed=yes ;;
     false:false:true:false) attempt $(unit_command stop "$1") > /dev/null 2>&1; attempt systemctl reset-failed -- "$1" 2> /dev/null ;;
     esac
+}
+
+# systemd also deletes the link through which it found a unit from elsewhere.
+disable_unit() {
+    link=/etc/systemd/system/$1
+    target=$(readlink "$link" || :)
+    control disable "$1"
+    if [ -n "$target" ] && ! exists "$link"; then ln -s -- "$target" "$link"; systemctl daemon-reload; fi
 }
 
 # The unit may have lost its only file, or have its mask back.
@@ -79,7 +87,7 @@ restart_ssh() {
 boots_any() {
     for each; do
         unit_state "$each"
-        if $boots; then return 0; fi
+        if $boots || $runtime; then return 0; fi
     done
     return 1
 }

@@ -58,6 +58,7 @@ delete_group() {
 # add_user NAME UID SHELL SYSTEM. No password matches "*". Unlike the default, it does not make sshd treat the account as locked.
 add_user() {
     edit_accounts
+    lasting "the home directory of $1 stays"
     system=
     if has useradd; then
         [ "$4" != true ] || system=-r

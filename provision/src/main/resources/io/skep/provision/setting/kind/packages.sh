@@ -19,8 +19,9 @@ say_packages() {
     if [ "$tool" = apt-get ]; then
         dpkg-query -W -f '${db:Status-Want} ${db:Status-Status} ${Package}\n' "$@" 2> /dev/null |
             awk '$2 ~ /^(installed|triggers-)/ { print "=installed " $3; if ($1 == "hold") print "=held " $3 }'
-        [ ! -e /var/lib/apt/extended_states ] || NAMES=" $(printf '%s ' "$@")" awk '$1 == "Package:" { name = $2 }
-            $0 == "Auto-Installed: 1" && index(ENVIRON["NAMES"], " " name " ") { print "=automatic " name }' /var/lib/apt/extended_states
+        [ ! -e /var/lib/apt/extended_states ] || NAMES=" $(printf '%s ' "$@")" awk -v native="$(dpkg --print-architecture)" '
+            $1 == "Package:" { name = $2 } $1 == "Architecture:" { own = $2 == native || $2 == "all" }
+            $0 == "Auto-Installed: 1" && own && index(ENVIRON["NAMES"], " " name " ") { print "=automatic " name }' /var/lib/apt/extended_states
         return
     fi
     for each; do if is_installed "$each"; then say installed "$each"; fi; done
@@ -162,6 +163,12 @@ install_packages() {
     changed=yes
 }
 
+# Brings back what a failed change has uninstalled, and touches nothing else.
+reinstall() {
+    for each; do shift; is_installed "$each" || set -- "$@" "$each"; done
+    [ $# = 0 ] || install_packages "$@"
+}
+
 # Never takes another package along.
 remove_packages() {
     prepare_tool
@@ -196,6 +203,8 @@ mark_packages() {
     prepare_tool
     marking=$1
     shift
+    for each; do shift; if is_installed "$each"; then set -- "$@" "$each"; fi; done
+    [ $# != 0 ] || return 0
     case $marking in hold) opposite=unhold ;; unhold) opposite=hold ;; auto) opposite=manual ;; manual) opposite=auto ;; esac
     case $tool:$marking in
     apt-get:*) apt-mark "$marking" "$@" ;;

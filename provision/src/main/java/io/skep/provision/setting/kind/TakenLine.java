@@ -1,0 +1,46 @@
+package io.skep.provision.setting.kind;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.skep.provision.setting.core.HostText;
+import io.skep.provision.setting.core.SettingScript;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A line that skep took away. Its neighbors are digests, which find its place after other lines have come or gone. */
+record TakenLine(int index, String previous, String next, String raw) {
+
+    static TakenLine at(List<String> lines, int index) {
+        return new TakenLine(index, digestAt(lines, index - 1), digestAt(lines, index + 1), lines.get(index));
+    }
+
+    static TakenLine parse(String note) {
+        String[] fields = note.split(":", -1);
+        return new TakenLine(
+                Integer.parseInt(fields[0]),
+                fields[1],
+                fields[2],
+                new String(Base64.getDecoder().decode(fields[3]), ISO_8859_1));
+    }
+
+    String note() {
+        return index + ":" + previous + ":" + next + ":" + Base64.getEncoder().encodeToString(raw.getBytes(ISO_8859_1));
+    }
+
+    /** Returns the gap that has most of its neighbors, and of those the nearest to where it was. */
+    int placeIn(List<String> lines) {
+        return IntStream.rangeClosed(0, lines.size())
+                .boxed()
+                .min(Comparator.comparingInt(
+                                (Integer gap) -> (digestAt(lines, gap - 1).equals(previous) ? 0 : 1)
+                                        + (digestAt(lines, gap).equals(next) ? 0 : 1))
+                        .thenComparingInt(gap -> Math.abs(gap - index)))
+                .orElseThrow();
+    }
+
+    private static String digestAt(List<String> lines, int index) {
+        return index < 0 || index >= lines.size() ? "" : SettingScript.digest(HostText.decode(lines.get(index)));
+    }
+}
