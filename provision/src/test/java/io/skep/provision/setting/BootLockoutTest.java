@@ -30,8 +30,7 @@ class BootLockoutTest {
         LabHost lab = LabHost.start("real", directory);
         try (SettingsOnHost host = new SettingsOnHost(lab, directory)) {
             Resource disabled = setting("unit", "a", "name", "ssh", "enabled", false);
-            assertThat(host.warnings(disabled)).contains("Change cannot be tried before the next boot");
-            host.expectRefusal(disabled, "locks skep out at the next boot");
+            host.expectRefusal(disabled, "lets skep in after a boot without ssh.service. Nothing was changed");
             host.expectRefusal(
                     setting(
                             "file",

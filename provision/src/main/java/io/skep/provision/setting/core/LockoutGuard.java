@@ -59,6 +59,15 @@ public final class LockoutGuard {
         return ACCESS_UNIT.matcher(unit).matches();
     }
 
+    /** Returns the other units that could start SSH or the network in a unit's place. */
+    public static List<String> alternativesTo(String unit) {
+        return FAMILIES.stream()
+                .filter(family -> family.contains(unit))
+                .flatMap(family -> family.stream().skip(1))
+                .filter(other -> !other.equals(unit))
+                .toList();
+    }
+
     public void requireTrial() {
         onTrial = true;
     }

@@ -168,6 +168,7 @@ public record UnitSetting(
     @Override
     public void query(SettingScript script, SettingIntent intent) {
         script.unit(unit());
+        LockoutGuard.alternativesTo(unit()).forEach(script::unit);
         for (ClaimedFile file : List.of(file(true), file(false))) {
             if (hasContent()) {
                 file.query(script, intent, bytes());
@@ -247,11 +248,23 @@ public record UnitSetting(
                 && !file(true).isClaimed(change)) {
             change.refuse(unit() + " is masked; to use it, set masked = false");
         }
-        if (LockoutGuard.isAccessUnit(unit()) && !state.fixed() && boots != state.boots() && boots != runs) {
+        List<String> alternatives = LockoutGuard.alternativesTo(unit());
+        if (state.boots()
+                && !boots
+                && !alternatives.isEmpty()
+                && alternatives.stream()
+                        .noneMatch(other -> change.facts().unit(other).boots()
+                                || change.facts().has("runtime", other))) {
+            change.missing(standIn(unit()));
+        } else if (LockoutGuard.isAccessUnit(unit()) && !state.fixed() && boots != state.boots() && boots != runs) {
             change.warn(LockoutGuard.atNextBoot(
                     unit() + (boots ? " first starts" : " stays off") + " at the next boot",
                     "Give \"running\" the value of \"enabled\", so that the change goes on trial."));
         }
+    }
+
+    private static String standIn(String unit) {
+        return "other enabled unit that lets skep in after a boot without " + unit;
     }
 
     /** Returns whether the unit gets another file. */
@@ -331,6 +344,13 @@ public record UnitSetting(
 
     @Override
     public boolean provides(String thing) {
+        if (enabled
+                && subject().stream()
+                        .flatMap(own -> LockoutGuard.alternativesTo(own).stream())
+                        .map(UnitSetting::standIn)
+                        .anyMatch(thing::equals)) {
+            return true;
+        }
         return (hasContent() || masked.isPresent())
                 && thing.startsWith("unit ")
                 && subject()

@@ -117,7 +117,7 @@ guard() {
     token=$(date +%s)-$$
     case $init in
     systemd)
-        printf '%s\n' '[Unit]' 'Description=Undo a host setting that skep has not confirmed' 'After=network.target ssh.service sshd.service ssh.socket' \
+        printf '%s\n' '[Unit]' 'Description=Undo a host setting that skep has not confirmed' After=network.target \
             '[Service]' "ExecStart=/bin/sh $trial/revert watch_trial $token 0" > $boot_unit
         mkdir -p /etc/systemd/system/multi-user.target.wants
         ln -sf $boot_unit /etc/systemd/system/multi-user.target.wants/

@@ -87,7 +87,9 @@ restart_ssh() {
 boots_any() {
     for each; do
         unit_state "$each"
-        if $boots || $runtime; then return 0; fi
+        $boots || $runtime || continue
+        # An alias alone makes a unit count as enabled.
+        if [ "$init" != systemd ] || systemctl show -p WantedBy -p RequiredBy -- "$each" | grep -q '=.'; then return 0; fi
     done
     return 1
 }
