@@ -1,4 +1,4 @@
-/** Compares the images in an archive with those of an engine, for the modules that load archives. */
+/** Recognizes built images and those of archives, for the modules that load them into engines. */
 @NullMarked
 package io.skep.plans.image;
 

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.image.BuiltImages;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -19,9 +20,6 @@ import java.util.TreeSet;
  * when the service fails to start. Applies only if every engine gets its images from a bundle.
  */
 public final class BundledImagesRule implements PlanCheck {
-    /** Starts the name of an image that skep builds and copies to the nodes itself. */
-    private static final String BUILT_IMAGE_PREFIX = "localhost:0/";
-
     @Override
     public List<Diagnostic> check(PlanContext planContext) {
         return findMissingImages(planContext);
@@ -52,7 +50,7 @@ public final class BundledImagesRule implements PlanCheck {
                 if (!(planContext.change(address) instanceof Change.NoOp)
                         && planContext.spec(address).orElse(Entries.NONE).get(RequiredImages.IMAGE)
                                 instanceof Value.Text(String image)
-                        && !image.startsWith(BUILT_IMAGE_PREFIX)
+                        && !image.startsWith(BuiltImages.PREFIX)
                         && !bundled.contains(ImageTag.normalize(image))) {
                     warnings.add(warning(planContext, address, ImageTag.normalize(image)));
                 }

@@ -1,5 +1,6 @@
 package io.skep.swarm.image;
 
+import io.skep.plans.image.BuiltImages;
 import io.skep.swarm.engineapi.ApiPath;
 import java.util.regex.Pattern;
 
@@ -10,11 +11,7 @@ import java.util.regex.Pattern;
  * @param text the reference as written
  */
 public record ImageName(String text) {
-    /**
-     * The start of the name of every image that skep builds. A node tries to pull a task's image even if it has it. Nothing
-     * can listen on port 0, so that attempt fails at once, without a DNS query and without leaving the node.
-     */
-    public static final String BUILT_PREFIX = "localhost:0/";
+    public static final String BUILT_PREFIX = BuiltImages.PREFIX;
 
     /** The server name under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.image.BuiltImages;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
@@ -25,8 +26,7 @@ public final class PreloadsBeforeServices implements OrderRule {
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Address> waiting = context.desiredAddresses(Kinds.SERVICE).stream()
-                .filter(service -> context.dependencies(service).stream().noneMatch(needed -> needed.is(Kinds.IMAGE)))
-                .filter(service -> changesWithUnpinnedImage(context, service))
+                .filter(service -> needsArchives(context, service))
                 .toList();
         // One of those may take the place of a service that is removed, which must not stop any earlier.
         Stream<Address> removed = context.addresses(Kinds.SERVICE).stream()
@@ -44,18 +44,19 @@ public final class PreloadsBeforeServices implements OrderRule {
         return List.of();
     }
 
-    private static boolean changesWithUnpinnedImage(PlanContext context, Address service) {
+    private static boolean needsArchives(PlanContext context, Address service) {
         return switch (context.change(service)) {
-            case Change.Create create -> isUnpinned(create.after());
-            case Change.Replace replace -> isUnpinned(replace.after());
-            case Change.Update update -> isUnpinned(update.after());
+            case Change.Create create -> mayBeInArchive(create.after());
+            case Change.Replace replace -> mayBeInArchive(replace.after());
+            case Change.Update update -> mayBeInArchive(update.after());
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
-    private static boolean isUnpinned(Entries service) {
-        return Values.textOf(service, "image")
-                .filter(image -> image.contains("@"))
-                .isEmpty();
+    private static boolean mayBeInArchive(Entries service) {
+        return !BuiltImages.isBuilt(service.get("image"))
+                && Values.textOf(service, "image")
+                        .filter(image -> image.contains("@"))
+                        .isEmpty();
     }
 }
