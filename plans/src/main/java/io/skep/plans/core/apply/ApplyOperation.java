@@ -6,6 +6,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.IgnoredParts;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
@@ -241,7 +242,7 @@ public final class ApplyOperation {
                     refresh.observed(),
                     new RefreshCache(),
                     deleted::contains,
-                    plan.desired());
+                    resourcesAfterPlan());
             StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal);
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),
@@ -255,6 +256,17 @@ public final class ApplyOperation {
                 throw new JournalWriter.WriteException(cause);
             });
             return result;
+        }
+
+        /** The resources that a partial plan leaves out stay as they are stored. */
+        private SortedMap<Address, Resource> resourcesAfterPlan() {
+            TreeMap<Address, Resource> resources = new TreeMap<>();
+            state.resources()
+                    .forEach((address, kept) ->
+                            resources.put(address, new Resource(address, kept.spec(), kept.dependencies(), "")));
+            plan.changes().forEach(change -> resources.remove(change.address()));
+            resources.putAll(plan.desired());
+            return resources;
         }
 
         private void recordEnd(JournalWriter writer, PlanExecutor.ExecutionResult result) {

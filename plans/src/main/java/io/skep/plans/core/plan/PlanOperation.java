@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
@@ -12,6 +13,7 @@ import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
@@ -166,8 +168,26 @@ public final class PlanOperation {
         State moved = MovedResources.of(topology, state, context.types()).state();
         Directives directives = usesTopology ? topology.directives() : Directives.NONE;
         SortedMap<Address, Resource> desired = usesTopology ? topology.resources() : new TreeMap<>();
-        return new Refresher(context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()))
+        RefreshSnapshot refresh = new Refresher(
+                        context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()))
                 .refresh(moved, desired, topology.name(), directives, options.refresh());
+        return options.isPartial() && options.mode() == PlanOptions.Mode.NORMAL
+                ? withPreloadedServices(refresh, topology, moved)
+                : refresh;
+    }
+
+    private RefreshSnapshot withPreloadedServices(RefreshSnapshot refresh, Topology topology, State state) {
+        RefreshView view = new RefreshView(
+                context,
+                state.ownership(topology.name()),
+                refresh.outputs(),
+                refresh.observed(),
+                new RefreshCache(),
+                _ -> false,
+                pinned(topology, refresh).resources());
+        List<Record> surveys = new ArrayList<>(refresh.surveys());
+        surveys.add(PreloadedServices.read(view));
+        return new RefreshSnapshot(refresh.observed(), refresh.outputs(), refresh.pinned(), surveys);
     }
 
     private PlanResult plan(

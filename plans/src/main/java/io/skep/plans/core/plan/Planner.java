@@ -123,7 +123,8 @@ public final class Planner {
         }
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
         BlockOwners owners = new BlockOwners(inputs);
-        SortedSet<Address> selected = TargetSelection.select(inputs, owners, changePlanner.changes(), diagnostics);
+        SortedSet<Address> selected = TargetSelection.select(
+                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), diagnostics);
         filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
         new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs)
                 .check(selected)
@@ -132,9 +133,10 @@ public final class Planner {
                 .filter(decisions::containsKey)
                 .flatMap(address -> Objects.requireNonNull(decisions.get(address)).diagnostics().stream())
                 .forEach(diagnostics::add);
-        filter(refreshDiagnostics, selected)
-                .values()
-                .forEach(resourceDiagnostics -> resourceDiagnostics.forEach(diagnostics::add));
+        filter(refreshDiagnostics, selected).values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(diagnostics::add);
         if (diagnostics.hasErrors()) {
             return new PlanResult(Optional.empty(), diagnostics, new TreeMap<>(), state.outputs());
         }

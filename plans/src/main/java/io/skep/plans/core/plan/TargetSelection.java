@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -15,12 +16,16 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,10 +37,13 @@ import java.util.stream.Stream;
  * Selects the resources that a plan covers.
  *
  * <p>With {@code -target}, these are the targets, their dependencies, and the dependents that cannot outlive one of those that is
- * destroyed or replaced (guarantee 20). With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
+ * destroyed or replaced (guarantee 20). A service with a preloaded image also needs the nodes to load their archives.
+ * With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
  * any of their dependencies that would otherwise be destroyed.
  */
 final class TargetSelection {
+    private static final int MAX_LISTED = 5;
+
     private final PlanInputs inputs;
     private final SortedMap<Address, Change> changes;
     private final SortedSet<Address> allAddresses;
@@ -61,9 +69,15 @@ final class TargetSelection {
     /**
      * Returns the selected resources, which are all of them if the options name none. Reports an error for a pattern
      * that matches nothing.
+     *
+     * @param preloaded the services whose image a node may preload
      */
     static SortedSet<Address> select(
-            PlanInputs inputs, BlockOwners owners, SortedMap<Address, Change> changes, Diagnostics diagnostics) {
+            PlanInputs inputs,
+            BlockOwners owners,
+            SortedMap<Address, Change> changes,
+            Set<Address> preloaded,
+            Diagnostics diagnostics) {
         SortedSet<Address> allAddresses = inputs.addresses();
         PlanOptions options = inputs.options();
         SortedSet<Address> targets = match(inputs, owners, options.targets(), "target", diagnostics);
@@ -74,7 +88,7 @@ final class TargetSelection {
                     "Incompatible -target and -exclude options",
                     "-target cannot be combined with -exclude. Use only one of them."));
         } else if (!options.targets().isEmpty()) {
-            selected = new TargetSelection(inputs, changes).expandTargets(targets);
+            selected = new TargetSelection(inputs, changes).expandTargetsWithLoads(targets, preloaded);
         } else if (!options.excludes().isEmpty()) {
             selected = new TargetSelection(inputs, changes).allExcept(excluded);
         }
@@ -82,6 +96,7 @@ final class TargetSelection {
                 AddressMatcher.match(options.replaces(), "replace", allAddresses, diagnostics), selected, diagnostics);
         if (options.isPartial() && !options.isStateOnly()) {
             new OmittedDependents(inputs, changes, selected).warning().ifPresent(diagnostics::add);
+            omittedLoads(inputs, changes, selected, preloaded).ifPresent(diagnostics::add);
         }
         return selected;
     }
@@ -119,6 +134,64 @@ final class TargetSelection {
                         "-replace names " + address + ", but -target or -exclude leaves it out of the plan."));
             }
         }
+    }
+
+    /** A service needs its image on every node. But an engine that has more to change might restart without a drain. */
+    private SortedSet<Address> expandTargetsWithLoads(Collection<Address> targets, Set<Address> preloaded) {
+        SortedSet<Address> selected = expandTargets(targets);
+        if (Collections.disjoint(selected, preloaded)) {
+            return selected;
+        }
+        for (Change.Update engine : loadingEngines(inputs, changes)) {
+            SortedSet<Address> needed = expandTargets(List.of(engine.address()));
+            if (engine.differences().stream().allMatch(TargetSelection::isLoad)
+                    && needed.stream()
+                            .filter(address -> !address.equals(engine.address()) && !address.is(Kinds.ARCHIVE))
+                            .allMatch(address ->
+                                    selected.contains(address) || changes.get(address) instanceof Change.NoOp)) {
+                selected.addAll(needed);
+            }
+        }
+        return selected;
+    }
+
+    /** Returns the updates that change the archives of a swarm node's engine. */
+    private static List<Change.Update> loadingEngines(PlanInputs inputs, SortedMap<Address, Change> changes) {
+        return changes.values().stream()
+                .flatMap(change -> change instanceof Change.Update update ? Stream.of(update) : Stream.empty())
+                .filter(update -> update.address().is(Kinds.ENGINE)
+                        && inputs.stored(update.address().node()).isPresent()
+                        && update.differences().stream().anyMatch(TargetSelection::isLoad))
+                .toList();
+    }
+
+    private static boolean isLoad(Difference difference) {
+        return IgnoreChanges.isWithin(difference.path(), "preload");
+    }
+
+    private static Optional<Diagnostic> omittedLoads(
+            PlanInputs inputs,
+            SortedMap<Address, Change> changes,
+            SortedSet<Address> selected,
+            Set<Address> preloaded) {
+        List<Address> services = selected.stream()
+                .filter(address -> preloaded.contains(address) && !(changes.get(address) instanceof Change.NoOp))
+                .toList();
+        List<Address> engines = loadingEngines(inputs, changes).stream()
+                .map(Change::address)
+                .filter(engine -> !selected.contains(engine))
+                .toList();
+        if (services.isEmpty() || engines.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Diagnostic.warning(
+                                "Image archives are left out",
+                                "This plan changes " + Wording.list(services, MAX_LISTED)
+                                        + ", but does not load the new archives of " + Wording.list(engines, MAX_LISTED)
+                                        + ". Tasks there may fail to start, or keep an old image even after a later load.")
+                        .withHint(
+                                "Include the nodes of these engines in the plan, or run `skep apply` without -target and -exclude."));
     }
 
     private SortedSet<Address> expandTargets(Collection<Address> targets) {

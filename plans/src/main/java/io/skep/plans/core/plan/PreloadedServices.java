@@ -1,0 +1,54 @@
+package io.skep.plans.core.plan;
+
+import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.refresh.RefreshView;
+import io.skep.plans.image.BuiltImages;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The services whose image a node may preload. They depend only on the managers' engines, so a partial plan has to be told that
+ * they need the archives on the other nodes too.
+ */
+record PreloadedServices(Set<Address> addresses) {
+
+    /** Reads the archives, which the planner may not. An image whose name is not known yet may be in any of them. */
+    static PreloadedServices read(RefreshView view) {
+        Map<String, PreloadStatus> statuses = new HashMap<>();
+        Set<Address> addresses = new TreeSet<>();
+        for (Resource service : view.desired()
+                .subMap(Address.lowerBound(Kinds.SERVICE), Address.upperBound(Kinds.SERVICE))
+                .values()) {
+            if (BuiltImages.isBuilt(service.spec().get("image"))) {
+                continue;
+            }
+            Entries known = view.deferredValues()
+                    .resolveKnown(Entries.NONE.with("image", service.spec().get("image")));
+            Optional<PreloadStatus> status =
+                    Values.textOf(known, "image").map(image -> statuses.computeIfAbsent(image, view::preloadStatus));
+            if (status.orElse(PreloadStatus.UNKNOWN) != PreloadStatus.NOT_PRELOADED) {
+                addresses.add(service.address());
+            }
+        }
+        return new PreloadedServices(addresses);
+    }
+
+    /** Returns the services that one of a plan's surveys names. */
+    static Set<Address> among(List<Record> surveys) {
+        return surveys.stream()
+                .flatMap(
+                        survey -> survey instanceof PreloadedServices found ? found.addresses.stream() : Stream.empty())
+                .collect(Collectors.toSet());
+    }
+}
