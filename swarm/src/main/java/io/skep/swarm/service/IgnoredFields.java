@@ -13,6 +13,7 @@ import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.document.TaskTemplate;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Set;
@@ -81,12 +82,13 @@ final class IgnoredFields {
         return spec.with(ENV, env).with(KEPT_ENV, Value.NOTHING);
     }
 
-    /** Gives a replacement the digest of an ignored image, which the observed values may leave out. */
+    /** Gives a replacement the digest that an update would keep. Only the swarm knows one that an apply or another tool resolved. */
     static Entries forCreate(Change.Create create, PlanContext context) {
         Address address = create.address();
         return context
                 .survey(SwarmSurvey.class)
-                .filter(_ -> context.lifecycle(address).ignores("image"))
+                .filter(_ -> context.lifecycle(address).ignores("image")
+                        || ServiceSpec.of(create.after()).resolveImage() != ImagePolicy.NEVER)
                 .stream()
                 .flatMap(survey -> survey.services().stream())
                 .filter(service -> service.name().equals(ObjectNames.dockerName(address)))

@@ -255,7 +255,12 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        return List.of(new RemoveService(delete.address()));
+        List<Step> steps = new ArrayList<>();
+        if (context.change(delete.address()) instanceof Change.Replace replace) {
+            CheckServiceImage.before(replace).ifPresent(steps::add);
+        }
+        steps.add(new RemoveService(delete.address()));
+        return steps;
     }
 
     @Override
@@ -273,6 +278,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 RespreadService.class,
                 "PruneImages",
                 PruneImages.class,
+                "CheckServiceImage",
+                CheckServiceImage.class,
                 "RemoveService",
                 RemoveService.class);
     }

@@ -69,7 +69,7 @@ final class BypassedArchives implements PlanCheck {
         return warnings;
     }
 
-    /** Leaves out the services that ask for the registry's image. */
+    /** Leaves out the services that ask for the registry's image, or that the plan moves to a digest. */
     private static Map<String, List<Use>> usesByTag(PlanContext context) {
         Map<String, String> running = context.survey(SwarmSurvey.class).stream()
                 .flatMap(survey -> survey.services().stream())
@@ -79,11 +79,16 @@ final class BypassedArchives implements PlanCheck {
             Entries spec = context.spec(address).orElse(Entries.NONE);
             ServiceSpec service = ServiceSpec.of(spec);
             if (service.plainImage().isPresent() && service.resolveImage() != ImagePolicy.ALWAYS) {
-                // Only the swarm knows a digest that an apply resolved, and an update keeps it.
                 ImageName planned = new ImageName(service.image());
-                ImageName current = new ImageName(running.getOrDefault(ObjectNames.dockerName(address), ""));
-                boolean kept =
-                        current.withoutDigest().equals(planned) && !(context.change(address) instanceof Change.Replace);
+                ImageName current = new ImageName(running.getOrDefault(
+                        ObjectNames.dockerName(address), context.isStored(address) ? planned.text() : ""));
+                if (planned.hasDigest() && !planned.digest().equals(current.digest())) {
+                    continue;
+                }
+                // Only the swarm knows a digest that an apply resolved.
+                boolean kept = current.withoutDigest().equals(planned)
+                        && !(context.change(address) instanceof Change.Replace
+                                && service.resolveImage() == ImagePolicy.NEVER);
                 uses.computeIfAbsent(ImageTag.normalize(planned.text()), _ -> new ArrayList<>())
                         .add(new Use(address, (kept ? current : planned).digest(), service.isInStack()));
             }

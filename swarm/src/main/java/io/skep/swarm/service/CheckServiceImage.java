@@ -1,0 +1,53 @@
+package io.skep.swarm.service;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectStep;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.rollout.ServiceRequestOptions;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Fails before a service is removed if no node can run the image of its replacement. Changes nothing.
+ *
+ * @param spec the attributes of the replacement that the plan knows; the others may not exist before the removal
+ */
+public record CheckServiceImage(Address address, Entries spec) implements ObjectStep {
+
+    /** Returns the check for a new image that the plan has not resolved. */
+    static Optional<Step> before(Change.Replace replace) {
+        ServiceSpec after = ServiceSpec.of(replace.after());
+        TreeMap<String, Value> known = new TreeMap<>(replace.after().entries());
+        known.values().removeIf(OpaqueValues::containsUnknown);
+        return after.plainImage()
+                .map(ImageName::new)
+                .filter(image -> !image.isBuilt()
+                        && after.resolveImage()
+                                .shouldResolveOnApply(
+                                        image, ServiceSpec.of(replace.before()).image()))
+                .map(_ -> new CheckServiceImage(replace.address(), new Entries(known)));
+    }
+
+    @Override
+    public String title() {
+        return "Check the new image of service " + dockerName();
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        if (!Managers.hasNoSwarm(context)) {
+            Entries desired = context.resolve(spec);
+            Managers.execute(context, manager -> ServiceRequestOptions.of(manager, context, address, desired, ""));
+        }
+        return Entries.NONE;
+    }
+}
