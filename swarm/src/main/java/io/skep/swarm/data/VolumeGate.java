@@ -20,10 +20,10 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.service.ServiceType;
-import io.skep.swarm.service.UpdateService;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
@@ -156,7 +156,7 @@ final class VolumeGate {
                 .toList()
                 .forEach(constraint ->
                         spec.withArray("/TaskTemplate/Placement/Constraints").add(constraint));
-        return UpdateService.forceUpdate(spec);
+        return ForcedUpdates.force(spec);
     }
 
     /** Makes these the newest copies, creating an empty one where there is none, and lets tasks use them. */

@@ -11,6 +11,7 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.TaskSpread;
 import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.spec.ForcedUpdates;
 
 /**
  * Forces a rolling update of an unevenly spread service so that the swarm reschedules its tasks, and waits for it to
@@ -65,6 +66,6 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
 
     private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
         String id = readService(context).id();
-        Managers.execute(context, manager -> manager.updateService(id, UpdateService::forceUpdate));
+        Managers.execute(context, manager -> manager.updateService(id, ForcedUpdates::force));
     }
 }

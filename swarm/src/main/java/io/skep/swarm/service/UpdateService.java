@@ -17,6 +17,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.schedule.ScheduledJob;
+import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -85,13 +86,6 @@ public record UpdateService(
      */
     private static ObjectNode forceIfStuck(SwarmService service, ObjectNode spec, boolean blocked) {
         boolean stuck = EngineJson.isEquivalent(spec, service.spec()) ? service.isUpdatePaused() : blocked;
-        return stuck ? forceUpdate(spec) : spec;
-    }
-
-    /** Modifies a spec so that the swarm replaces all tasks, as {@code docker service update --force} does. */
-    public static ObjectNode forceUpdate(ObjectNode spec) {
-        ObjectNode task = spec.withObjectProperty("TaskTemplate");
-        task.put("ForceUpdate", task.path("ForceUpdate").asLong(0) + 1);
-        return spec;
+        return stuck ? ForcedUpdates.force(spec) : spec;
     }
 }

@@ -95,6 +95,34 @@ class FailedRolloutTest {
         assertThat(forcedUpdates(fleet)).isZero();
     }
 
+    @Test
+    void an_update_that_skep_forces_is_no_change_of_force_update() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                service "web" {
+                  image = "web:1"
+                  update { order = "start-first" }
+                  replicas = 3
+                  max_per_node = 1
+                  force_update = 2
+                }
+                """);
+        fleet.edit("web:1", "web:2");
+        fleet.runExpecting(11, "apply", "-auto-approve");
+        fleet.edit("start-first", "stop-first");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(forcedUpdates(fleet)).isEqualTo(3);
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+
+        fleet.edit("replicas = 3", "replicas = 2");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(forcedUpdates(fleet)).isEqualTo(3);
+
+        fleet.edit("force_update = 2", "force_update = 3");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(forcedUpdates(fleet)).isEqualTo(4);
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+    }
+
     private static long forcedUpdates(Fleet fleet) {
         return fleet.swarm()
                 .objects("services")

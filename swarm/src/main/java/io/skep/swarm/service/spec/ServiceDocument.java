@@ -72,6 +72,7 @@ public final class ServiceDocument {
         NetworkMapper.write(task, spec, references.networks(), references.deposedNetworks());
         writeMode(current.withObjectProperty("Mode"), spec);
         ServiceSchema.FIELDS.write(current, spec);
+        ForcedUpdates.write(current, spec);
         writeRollout(current, spec, "update", "UpdateConfig");
         writeRollout(current, spec, "rollback", "RollbackConfig");
         writeEndpoint(current, spec);
@@ -109,11 +110,7 @@ public final class ServiceDocument {
                 .block("update", readRollout(spec.path("UpdateConfig"), blocks.update()))
                 .block("rollback", readRollout(spec.path("RollbackConfig"), blocks.rollback()));
         ServiceSchema.NOT_STORED.forEach(name -> values.put(name, reference.get(name)));
-        Entries observed = ServiceSchema.FIELDS.read(spec, reference, values.entries());
-        // Every forced update increments this counter, so it is compared only if the spec sets it.
-        return reference.entries().containsKey("force_update")
-                ? observed
-                : observed.with("force_update", Value.NOTHING);
+        return ForcedUpdates.read(spec, reference, ServiceSchema.FIELDS.read(spec, reference, values.entries()));
     }
 
     private static Value items(List<Entries> blocks) {
