@@ -33,6 +33,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ArchiveSpec;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -65,7 +66,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The {@code engine} resource type: Docker Engine on a host. {@code engine.x} runs on {@code host.x}. */
 public final class EngineType
@@ -248,22 +248,21 @@ public final class EngineType
     }
 
     /**
-     * Adds the contents of the configured bundle to the desired state. Before a first installation, also warns about
-     * settings in an existing {@code daemon.json} that will be overwritten.
+     * Adds the contents of the configured bundle to the desired state, and warns about archives that share a tag.
+     * Before a first installation, also warns about settings in an existing {@code daemon.json} that will be overwritten.
      */
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
         PinnedSpec bundle = BundleCheck.pin(context, desired, target, observed);
-        if (!(observed instanceof Observed.Absent) || target.stored().isPresent()) {
-            return bundle;
+        List<Diagnostic> diagnostics = new ArrayList<>(bundle.diagnostics());
+        List<String> archives =
+                EngineSpec.of(desired.spec().overlaidWith(bundle.overrides())).preload();
+        diagnostics.addAll(OverriddenTags.read(context.directory(), archives).warnings());
+        if (observed instanceof Observed.Absent && target.stored().isEmpty()) {
+            OverwrittenSettings.leftoverFileWarning(context, desired).ifPresent(diagnostics::add);
         }
-        return new PinnedSpec(
-                bundle.overrides(),
-                Stream.concat(
-                                bundle.diagnostics().stream(),
-                                OverwrittenSettings.leftoverFileWarning(context, desired).stream())
-                        .toList());
+        return new PinnedSpec(bundle.overrides(), diagnostics);
     }
 
     @Override

@@ -8,12 +8,14 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -25,11 +27,13 @@ import java.util.stream.IntStream;
  */
 record LoadedArchives(Path directory, List<String> requested, List<String> stored, List<String> loadedIds) {
 
-    private enum Status {
-        LOADED,
+    private sealed interface Status {
+        record Loaded() implements Status {}
+
         /** The engine was given the file, whose content has changed since. */
-        CHANGED,
-        MISSING
+        record Changed(String contentId) implements Status {}
+
+        record Missing() implements Status {}
     }
 
     /** Returns the attributes {@link EngineSpec#PRELOAD} and {@link EngineSpec#CHANGED_ARCHIVES}. */
@@ -42,31 +46,32 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
         }
         PresentImages images = PresentImages.read(host, engine);
         List<String> loaded = new ArrayList<>();
-        List<String> changed = new ArrayList<>();
+        Entries changed = Entries.NONE;
+        OverriddenTags overridden = OverriddenTags.read(directory, requested);
         for (String archive : requested) {
-            Status status = statusOf(archive, host, images);
-            if (status == Status.CHANGED) {
-                // A position, because the name may be sensitive.
-                changed.add(Integer.toString(loaded.size()));
+            Status status = statusOf(archive, host, images, overridden.in(archive));
+            if (status instanceof Status.Changed(String contentId)) {
+                // A position, because the name may be sensitive. The ID makes a saved plan stale if the file changes
+                // again.
+                changed = changed.with(Integer.toString(loaded.size()), Values.text(contentId));
             }
-            if (status != Status.MISSING) {
+            if (!(status instanceof Status.Missing)) {
                 loaded.add(archive);
             }
         }
         return Entries.NONE
                 .with(EngineSpec.PRELOAD, Values.texts(loaded))
-                .with(EngineSpec.CHANGED_ARCHIVES, changed.isEmpty() ? Value.NOTHING : Values.texts(changed));
+                .with(EngineSpec.CHANGED_ARCHIVES, changed.entries().isEmpty() ? Value.NOTHING : changed);
     }
 
     /** Returns the differences with the changed archives marked in that of the preload, because a plan shows one for each path. */
     static List<Difference> markChanged(List<Difference> differences, Entries observed) {
-        List<Value> positions = Values.itemsOf(observed, EngineSpec.CHANGED_ARCHIVES);
-        if (positions.isEmpty()) {
+        if (!(observed.get(EngineSpec.CHANGED_ARCHIVES) instanceof Entries(var idsByPosition))) {
             return differences;
         }
         Value loaded = observed.get(EngineSpec.PRELOAD);
         List<Value> changed = IntStream.range(0, itemsOf(loaded).size())
-                .filter(index -> positions.contains(Values.text(Integer.toString(index))))
+                .filter(index -> idsByPosition.containsKey(Integer.toString(index)))
                 .mapToObj(itemsOf(loaded)::get)
                 .toList();
         Difference plain = differences.stream()
@@ -94,22 +99,23 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
      * An archive whose file no longer exists counts as loaded if the state lists it. An invalid one is missing, so that the
      * step that loads it reports the error.
      */
-    private Status statusOf(String archive, ReadOnlyConnection host, PresentImages images)
+    private Status statusOf(String archive, ReadOnlyConnection host, PresentImages images, Set<String> overridden)
             throws RemoteException, InterruptedException {
         if (!LocalFile.exists(directory, archive)) {
-            return stored.contains(archive) ? Status.LOADED : Status.MISSING;
+            return stored.contains(archive) ? new Status.Loaded() : new Status.Missing();
         }
         try (LocalFile file = LocalFile.open(directory, archive)) {
-            if (images.containsAll(host, file)) {
-                return Status.LOADED;
+            if (images.containsAll(host, file, overridden)) {
+                return new Status.Loaded();
             }
             // The IDs say nothing about an archive that was added without a load. A bundle has a checksum of its own.
             boolean idIsKnown = stored.contains(archive)
                     && loadedIds.size() == stored.size()
                     && file.bundleEntry().isEmpty();
-            return idIsKnown && !loadedIds.contains(file.images().contentId()) ? Status.CHANGED : Status.MISSING;
+            String contentId = file.images().contentId();
+            return idIsKnown && !loadedIds.contains(contentId) ? new Status.Changed(contentId) : new Status.Missing();
         } catch (IOException _) {
-            return Status.MISSING;
+            return new Status.Missing();
         }
     }
 }

@@ -15,6 +15,7 @@ import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.io.IOException;
@@ -110,12 +111,13 @@ public record PendingLoads(List<Load> loads) {
         List<Load> loadsOf(List<String> archives, Set<String> unbuilt)
                 throws IOException, RemoteException, InterruptedException {
             List<Load> loads = new ArrayList<>();
+            OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
             Set<String> otherTags = new TreeSet<>(images.tags().keySet());
             for (String archive : archives) {
                 if (!unbuilt.contains(archive) && LocalFile.exists(context.directory(), archive)) {
                     try (LocalFile file = LocalFile.open(context.directory(), archive)) {
                         file.images().images().forEach(image -> tagsOf(image).forEach(otherTags::remove));
-                        loads.addAll(loadsOf(file));
+                        loads.addAll(loadsOf(file, overridden.in(archive)));
                     }
                 }
             }
@@ -125,12 +127,13 @@ public record PendingLoads(List<Load> loads) {
             return loads;
         }
 
-        private List<Load> loadsOf(LocalFile file) throws IOException, RemoteException, InterruptedException {
+        private List<Load> loadsOf(LocalFile file, Set<String> overridden)
+                throws IOException, RemoteException, InterruptedException {
             boolean wasLoaded = EngineOutputs.of(context.outputs(engine))
                     .loadedArchives()
                     .contains(file.images().contentId());
             List<Load> loads = new ArrayList<>();
-            for (ImageArchive.Image image : images.missingImages(host, file)) {
+            for (ImageArchive.Image image : images.missingImages(host, file, overridden)) {
                 for (String tag : tagsOf(image)) {
                     String current = images.tags().getOrDefault(tag, "");
                     // The containerd store lists digests for loaded images too, and not for all pulled ones.

@@ -67,18 +67,22 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
         return new PresentImages(ids, tags, usesContainerdStore);
     }
 
-    /** Returns whether every image of the archive is present under all of its tags. */
-    public boolean containsAll(ReadOnlyConnection host, LocalFile file)
+    /**
+     * Returns whether every image of the archive is present under all of its tags.
+     *
+     * @param overridden the tags that a later archive takes, which do not count
+     */
+    public boolean containsAll(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
         // An absent tag decides without reading the archive's contents.
-        return file.images().images().stream().allMatch(this::hasNamesOf)
-                && missingImages(host, file).isEmpty();
+        return expectedImages(file, overridden).stream().allMatch(this::hasNamesOf)
+                && missingImages(host, file, overridden).isEmpty();
     }
 
     /** Returns the images of the archive that are not present under all of their tags. */
-    public List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file)
+    public List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
-        List<ImageArchive.Image> images = file.images().images();
+        List<ImageArchive.Image> images = expectedImages(file, overridden);
         if (!usesContainerdStore) {
             return images.stream().filter(image -> !hasIdOf(image)).toList();
         }
@@ -103,6 +107,20 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
             }
         }
         return missing;
+    }
+
+    /** An image that loses all its tags may be pruned, so it is not expected. */
+    private static List<ImageArchive.Image> expectedImages(LocalFile file, Set<String> overridden) throws IOException {
+        List<ImageArchive.Image> expected = new ArrayList<>();
+        for (ImageArchive.Image image : file.images().images()) {
+            List<String> kept = image.tags().stream()
+                    .filter(tag -> !overridden.contains(ImageTag.normalize(tag)))
+                    .toList();
+            if (!kept.isEmpty() || image.tags().isEmpty()) {
+                expected.add(new ImageArchive.Image(kept, image.id()));
+            }
+        }
+        return expected;
     }
 
     private boolean hasNamesOf(ImageArchive.Image image) {

@@ -71,7 +71,7 @@ public record EngineSpec(
     /** Observed after an interrupted change of settings that only a restart can finish. It makes the plan show that restart. */
     public static final String INTERRUPTED_CHANGE = "interrupted_change";
 
-    /** Observed if archives have changed since they were loaded, which is not drift. Holds their positions in the observed preload. */
+    /** Observed if archives have changed since they were loaded, which is not drift. Holds their content IDs, by position in the observed preload. */
     public static final String CHANGED_ARCHIVES = "changed_archives";
 
     public static final String RESTARTS_FOR = "restarts_for";

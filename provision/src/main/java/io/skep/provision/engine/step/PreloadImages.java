@@ -16,6 +16,7 @@ import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
+import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.installer.UploadedFile;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -45,9 +47,11 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         List<String> loaded = new ArrayList<>();
-        for (String archive : EngineSpec.of(context.resolve(spec)).preload()) {
+        List<String> archives = EngineSpec.of(context.resolve(spec)).preload();
+        OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
+        for (String archive : archives) {
             try (LocalFile file = LocalFile.open(context.directory(), archive)) {
-                load(host, file);
+                load(host, file, overridden.in(archive));
                 loaded.add(file.images().contentId());
             } catch (IOException e) {
                 throw new UserError(
@@ -59,14 +63,14 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
         return Entries.NONE.with(EngineOutputs.LOADED_ARCHIVES, Values.texts(loaded));
     }
 
-    private static void load(EngineHost host, LocalFile file)
+    private static void load(EngineHost host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
         ReadOnlyConnection snapshot =
                 host.connection().prefetch(List.of(EngineStatus.COMMAND, PresentImages.COMMAND), List.of());
         EngineStatus status = EngineStatus.read(snapshot);
         PresentImages before = PresentImages.read(snapshot, status);
-        if (before.containsAll(host.connection(), file)) {
+        if (before.containsAll(host.connection(), file, overridden)) {
             return;
         }
         file.verify();
@@ -89,7 +93,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
             throw new RemoteException(
                     host.name() + ": cannot load " + file.displayName() + ": " + lastLine(result.stdout()), false);
         }
-        if (!PresentImages.read(host.connection(), status).containsAll(host.connection(), file)) {
+        if (!PresentImages.read(host.connection(), status).containsAll(host.connection(), file, overridden)) {
             throw new RemoteException(
                     host.name() + ": the engine loaded " + file.displayName()
                             + ", but some of its images are still missing",

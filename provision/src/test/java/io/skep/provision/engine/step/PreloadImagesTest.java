@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,10 +129,10 @@ class PreloadImagesTest {
     @Test
     void image_is_present_only_if_its_tag_has_the_right_id() throws Exception {
         try (LocalFile file = LocalFile.open(directory, "web.tar")) {
-            assertThat(PresentImages.parse(id + " web:1\n", false).containsAll(engine.host, file))
+            assertThat(PresentImages.parse(id + " web:1\n", false).containsAll(engine.host, file, Set.of()))
                     .isTrue();
             for (String listing : List.of(id + " web:2\n", id + " web:2\nsha256:2 web:1\n", id + " <none>:<none>\n")) {
-                assertThat(PresentImages.parse(listing, false).containsAll(engine.host, file))
+                assertThat(PresentImages.parse(listing, false).containsAll(engine.host, file, Set.of()))
                         .as(listing)
                         .isFalse();
             }
@@ -164,7 +165,7 @@ class PreloadImagesTest {
     private boolean isInContainerdStore(String tag, String inspection) throws Exception {
         engine.host.stub("docker image inspect web:1", 0, inspection);
         try (LocalFile file = LocalFile.open(directory, "web.tar")) {
-            return PresentImages.parse("sha256:9 " + tag + "\n", true).containsAll(engine.host, file);
+            return PresentImages.parse("sha256:9 " + tag + "\n", true).containsAll(engine.host, file, Set.of());
         }
     }
 

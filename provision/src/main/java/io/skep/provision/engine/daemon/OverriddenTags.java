@@ -1,0 +1,73 @@
+package io.skep.provision.engine.daemon;
+
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.provision.archive.ImageArchive;
+import io.skep.provision.bundle.ImageTag;
+import io.skep.provision.bundle.LocalFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The tags that several of an engine's archives give to different images. The last one to be loaded keeps the tag. */
+public record OverriddenTags(List<Conflict> conflicts) {
+
+    /** The image that {@code archive} has under a tag gives way to that of {@code winner}. */
+    public record Conflict(String tag, String archive, String winner) {}
+
+    private record Holder(String archive, String id) {}
+
+    /** Reads the archives, which are given in the order of loading. */
+    public static OverriddenTags read(Path directory, List<String> archives) {
+        List<Conflict> conflicts = new ArrayList<>();
+        if (archives.size() < 2) {
+            return new OverriddenTags(conflicts);
+        }
+        Map<String, Holder> holders = new HashMap<>();
+        for (String archive : archives.reversed()) {
+            for (ImageArchive.Image image : imagesIn(directory, archive)) {
+                for (String name : image.tags()) {
+                    String tag = ImageTag.normalize(name);
+                    Holder last = holders.computeIfAbsent(tag, _ -> new Holder(archive, image.id()));
+                    if (!last.id().equals(image.id()) && !last.archive().equals(archive)) {
+                        conflicts.add(new Conflict(tag, archive, last.archive()));
+                    }
+                }
+            }
+        }
+        return new OverriddenTags(conflicts);
+    }
+
+    /** An archive that cannot be read has no tag. The step that loads it reports why. */
+    private static List<ImageArchive.Image> imagesIn(Path directory, String archive) {
+        try (LocalFile file = LocalFile.open(directory, archive)) {
+            return file.images().images();
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    /** Returns the tags that an archive loses. */
+    public Set<String> in(String archive) {
+        return conflicts.stream()
+                .filter(conflict -> conflict.archive().equals(archive))
+                .map(Conflict::tag)
+                .collect(Collectors.toSet());
+    }
+
+    /** Names no host, so that a plan has each warning once. */
+    public List<Diagnostic> warnings() {
+        return conflicts.stream()
+                .map(conflict -> Diagnostic.warning(
+                                "Two archives have the same tag",
+                                conflict.archive() + " and " + conflict.winner() + " have different images as "
+                                        + conflict.tag() + ". The engines keep that of " + conflict.winner()
+                                        + ", which they load last.")
+                        .withHint("Save both archives with the same image, or leave the tag out of one."))
+                .toList();
+    }
+}
