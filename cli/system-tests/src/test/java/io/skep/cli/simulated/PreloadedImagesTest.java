@@ -3,35 +3,14 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that skep neither queries nor resolves a registry for an image that the topology preloads. */
-class PreloadedImagesTest {
-    private static final String ENGINE = "engine { version = \"27.5\" }";
-    private static final String WORKER = "\n  swarm { role = \"worker\" }";
-    private static final String PRELOADING = "engine { version = \"27.5\"  preload = [archive.web.file] }";
-    private static final String PRELOADING_FIRST = PRELOADING.replace("archive.web.file", "\"first.tar\"");
-    private static final String ARCHIVE = """
-            archive "web" {
-              file  = "web.tar"
-              build = ["cp", "first.tar", "web.tar"]
-            }
-            """;
-    private static final String WEB = "service \"web\" { image = \"web:1\" }\n";
-    private static final String DIGEST = "sha256:" + "1".repeat(64);
-
-    @TempDir
-    private Path directory;
-
+class PreloadedImagesTest extends PreloadFixture {
     @Test
     void a_first_apply_asks_no_registry_although_the_archive_is_built_after_the_plan() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
@@ -355,70 +334,5 @@ class PreloadedImagesTest {
         fleet.edit("first.tar", "second.tar");
         fleet.edit("y\" { driver \"simulated\" {} }", "y" + joining);
         assertThat(apply(fleet)).contains("Running preflight checks").doesNotContain("cannot resolve");
-    }
-
-    /** Returns a running swarm whose topology also has the given blocks, which are not applied yet. */
-    private Fleet fleet(String blocks, String archivedTag) throws IOException, InterruptedException {
-        writeArchive("first.tar", archivedTag);
-        Fleet fleet = new Fleet(directory, "");
-        fleet.edit("swarm {}\n", "swarm {}\n" + blocks);
-        return fleet;
-    }
-
-    private void writeArchive(String file, String tag) throws IOException, InterruptedException {
-        writeArchive(file, tag, "%x".formatted(tag.hashCode()));
-    }
-
-    private void writeArchive(String file, String tag, String id) throws IOException, InterruptedException {
-        Files.writeString(
-                directory.resolve("manifest.json"),
-                "[{\"Config\":\"%s.json\",\"RepoTags\":[\"%s\"]}]".formatted(id, tag));
-        Process tar = new ProcessBuilder("tar", "-cf", file, "manifest.json")
-                .directory(directory.toFile())
-                .start();
-        assertThat(tar.waitFor()).isZero();
-    }
-
-    /** Applies the topology, checks that the next plan is empty, and returns the apply's output. */
-    private static String apply(Fleet fleet) {
-        String output = fleet.runSuccessfully("apply", "-auto-approve");
-        fleet.runSuccessfully("plan", "-detailed-exitcode");
-        return output;
-    }
-
-    private static String plan(Fleet fleet) {
-        return fleet.runSuccessfully("plan");
-    }
-
-    /** Gives an image further names on the manager, as a pull or a load by hand does. */
-    private static void nameImage(Fleet fleet, String id, String... names) {
-        fleet.world.write(
-                "m",
-                "/names",
-                Stream.of(names).map(name -> "sha256:" + id + " " + name).collect(Collectors.joining("\n")));
-        fleet.runSuccessfully("exec", "-host=m", "--", "sh", "-c", "docker load -q -i /names;");
-    }
-
-    private static String doctor(Fleet fleet) {
-        return fleet.runSuccessfully("doctor", "-no-ports");
-    }
-
-    private static List<String> lookups(Fleet fleet) {
-        return fleet.world.engine("m").requests().stream()
-                .filter(request -> request.contains("/distribution/"))
-                .toList();
-    }
-
-    private static List<String> deployed(Fleet fleet) {
-        return fleet.swarm().objects("services").stream()
-                .map(service ->
-                        service.at("/Spec/TaskTemplate/ContainerSpec/Image").asString())
-                .toList();
-    }
-
-    private static List<String> taskIds(Fleet fleet) {
-        return fleet.swarm().objects("tasks").stream()
-                .map(task -> task.path("ID").asString())
-                .toList();
     }
 }
