@@ -33,7 +33,7 @@ public record PendingLoads(List<Load> loads) {
     public enum Cause {
         /** The tag is absent, or has another image of which nothing more is known. */
         DIFFERS,
-        /** The engine has pulled the tag, and got another image than the archive's. */
+        /** The engine has pulled the tag in place of the archive's image. In the containerd store, the two may be identical. */
         PULLED,
         /** The tag may be in an archive that the plan builds. */
         UNBUILT

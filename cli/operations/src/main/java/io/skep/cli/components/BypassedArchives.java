@@ -109,7 +109,7 @@ final class BypassedArchives implements PlanCheck {
         return Optional.of(Diagnostic.warning(
                         "A registry overrides a preloaded image",
                         Wording.list(hosts, MAX_LISTED) + " pulled " + tag
-                                + " from a registry, and got another image than the archive's. Docker pulls a tag for every"
+                                + " from a registry, in place of the archive's image. Docker pulls a tag for every"
                                 + " new task, so the tasks of " + names(unpinned)
                                 + " run the registry's image. Loading the archive again does not change that.")
                 .withHint(NEW_TAG + " To run the registry's image, " + registryAdvice(unpinned) + "."));
