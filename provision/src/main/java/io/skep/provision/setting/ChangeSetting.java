@@ -193,8 +193,10 @@ public record ChangeSetting(
                                     + "\n" + SettingTrial.outcome(said))
                             .strip(),
                     advice());
-        } else if (isCommand()) {
-            output.forEach(context::progress);
+        } else if (!kind().has(Trait.DETACHED)) {
+            output.stream()
+                    .filter(line -> isCommand() || line.startsWith("warning: "))
+                    .forEach(context::progress);
         }
         for (String token : said.all("trial")) {
             new SettingTrial(context, host, token, said).confirm(target(), advice());

@@ -351,6 +351,7 @@ class RealSettingsTest {
             for (Resource lockout : List.of(
                     setting("file", "a", "path", sshd, "content", "DenyUsers admin\n"),
                     setting("file", "a", "path", "/home/admin/.ssh/authorized_keys", "content", BOB),
+                    setting("unit", "a", "name", "systemd-user-sessions", "running", false),
                     setting("directory", "a", "path", "/home/admin", "mode", "0777"))) {
                 host.expectRefusal(lockout, "locks skep out");
                 host.reconnect();

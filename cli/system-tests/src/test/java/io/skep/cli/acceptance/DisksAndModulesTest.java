@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -74,13 +75,33 @@ class DisksAndModulesTest {
     }
 
     @Test
-    void a_parameter_of_a_module_outlasts_a_boot() throws Exception {
-        host.exec("test ! -e /proc/sys/net/netfilter/nf_conntrack_max");
+    void what_was_set_by_hand_or_cannot_simply_be_set_back_returns() throws Exception {
+        String seen = "cd /proc/sys/vm; cat dirty_bytes dirty_ratio; findmnt -no OPTIONS /mnt; grep swap /etc/fstab";
+        host.exec("""
+                set -e; mount -t tmpfs -o noatime tmpfs /mnt; echo '/swap none swap sw,pri=5 0 0' >> /etc/fstab
+                dd if=/dev/zero of=/swap bs=1M count=4; chmod 600 /swap; mkswap /swap
+                """);
+        List<String> before = host.exec(seen);
 
-        assertThat(apply("sysctl \"s\" { values = { \"net.netfilter.nf_conntrack_max\" = 54321 }  reboot = true }\n"))
+        assertThat(apply("""
+                sysctl "s" { values = { "vm.dirty_bytes" = 50000000 } }
+                mount "m" { path = "/mnt"  device = "tmpfs"  type = "tmpfs"  options = "nodev" }
+                swap "s" { path = "/swap"  size = "4m" }
+                """)).containsPattern("noatime[^ ]* -> .nodev").contains("Apply complete");
+        assertThat(String.join(" ", host.exec(seen))).contains("50000000 0", "nodev", "pri=5");
+
+        assertThat(apply("")).contains("Apply complete");
+        assertThat(host.exec(seen)).isEqualTo(before);
+    }
+
+    @Test
+    void a_parameter_of_a_module_outlasts_a_boot() throws Exception {
+        host.exec("test ! -e /proc/sys/sunrpc/tcp_slot_table_entries");
+
+        assertThat(apply("sysctl \"s\" { values = { \"sunrpc.tcp_slot_table_entries\" = 77 }  reboot = true }\n"))
                 .contains("rebooting", "Apply complete");
 
-        assertThat(host.exec("cat /proc/sys/net/netfilter/nf_conntrack_max")).containsExactly("54321");
+        assertThat(host.exec("cat /proc/sys/sunrpc/tcp_slot_table_entries")).containsExactly("77");
         example.skep().succeed("plan", "-detailed-exitcode");
     }
 }

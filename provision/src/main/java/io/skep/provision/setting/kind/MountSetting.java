@@ -112,6 +112,11 @@ public record MountSetting(
         return rest.isEmpty() ? "defaults" : rest;
     }
 
+    private static boolean isMountedWith(String mounted, String options) {
+        return options.equals("defaults")
+                || List.of(FstabEntry.field(mounted, 3).split(",", -1)).containsAll(List.of(options.split(",", -1)));
+    }
+
     private String dropIn(String unit) {
         return "/etc/systemd/system/" + unit + ".service.d/skep-mount-" + SettingScript.digest(point()) + ".conf";
     }
@@ -188,6 +193,12 @@ public record MountSetting(
                 seen.willBe(WAITS_FOR_SERVER);
             }
         });
+        facts.first("mounted", point())
+                .filter(_ -> fstab.last().isEmpty()
+                        && !record.exists()
+                        && !seen.intent().keeps(OPTIONS))
+                .ifPresent(now ->
+                        seen.setText(OPTIONS, FstabEntry.field(now, 3), given -> isMountedWith(now, effective(given))));
         if (record.has(DEVICE)) {
             seen.set(DEVICE, Values.text(record.text(DEVICE)));
         } else if (!seen.isStored()) {
@@ -310,7 +321,7 @@ public record MountSetting(
         }
         if (mounted.isEmpty() || detaches) {
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
-        } else if (otherOptions || (line.isEmpty() && previous.isEmpty() && !wanted.equals("defaults"))) {
+        } else if (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted))) {
             remount(change, mounted.get(), wanted);
         }
         requireForEngine(change);
@@ -340,7 +351,12 @@ public record MountSetting(
                     point() + " is mounted already, and gets its new options when it is mounted again.",
                     "Unmount it and apply again, or reboot.");
         } else {
-            change.run("remount", point(), FstabEntry.field(mounted, 3), wanted);
+            change.run(
+                    "remount",
+                    point(),
+                    FstabEntry.field(mounted, 0).replace("\\040", " "),
+                    FstabEntry.field(mounted, 3),
+                    wanted);
         }
     }
 

@@ -106,7 +106,12 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         if (!fits || !swapping) {
             change.run("start_swap", file());
         }
-        FstabEntry.of(facts, 0, file()).set(change, record, entry());
+        FstabEntry fstab = FstabEntry.of(facts, 0, file());
+        // A line that skep finds keeps its options, such as a priority.
+        Optional<String> line = record.has(FstabEntry.ENTRY)
+                ? Optional.of(record.text(FstabEntry.ENTRY))
+                : fstab.last().filter(text -> FstabEntry.field(text, 2).equals("swap") && !text.contains("noauto"));
+        fstab.set(change, record, line.orElse(entry()));
     }
 
     private void checkPlace(SettingChange change, Optional<HostFile> found, long bytes) {
@@ -138,6 +143,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         boolean swapping = change.facts().has("swapping", file());
         FstabEntry.of(change.facts(), 0, file()).restore(change, record);
         if (record.has(CREATED) && change.facts().has("swap_file", file())) {
+            change.tell("the swap file is deleted");
             delete(change, swapping);
         } else {
             change.tell("the earlier swap file stays");

@@ -47,6 +47,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
     private static final String EARLIER = "earlier";
     private static final String SHARED = "shared";
+    private static final String TWIN = "twin";
+
+    private static final Map<String, String> TWINS = Map.of(
+            "vm.dirty_bytes", "vm.dirty_ratio",
+            "vm.dirty_background_bytes", "vm.dirty_background_ratio",
+            "vm.overcommit_kbytes", "vm.overcommit_ratio");
 
     /** A parameter exists only once its module is loaded, and a boot skips one that does not exist. */
     private static final Map<String, String> MODULES = Map.of(
@@ -69,6 +75,11 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
         String config(String directory) {
             return "/etc/" + directory + "/zz-skep-" + key.replace('/', '+') + ".conf";
+        }
+
+        /** Returns the parameter that the kernel sets to 0 when this one gets a value. */
+        Optional<Parameter> twin() {
+            return Optional.ofNullable(TWINS.get(key)).map(Parameter::new);
         }
 
         Optional<String> module() {
@@ -218,9 +229,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         }
         if (!record.has(EARLIER)) {
             record.putOnHost(EARLIER, "keep_parameter", parameter.file(), record.path(EARLIER));
+            parameter
+                    .twin()
+                    .ifPresent(twin -> record.putOnHost(TWIN, "keep_parameter", twin.file(), record.path(TWIN)));
         }
         if (!now.equals(Optional.of(value))) {
-            write(change, parameter, value);
+            write(change, "set_parameter", parameter, value);
             change.run("check_parameter", parameter.file(), parameter.key(), value);
         }
         if (!parameter.isConfigured(facts, value)) {
@@ -236,11 +250,11 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         change.write(path, (line + "\n").getBytes(UTF_8), FileOwner.UNCHANGED, 0644, "");
     }
 
-    private static void write(SettingChange change, Parameter parameter, String value) {
+    private static void write(SettingChange change, String function, Parameter parameter, String value) {
         if (parameter.key().startsWith("net.")) {
             change.guard().requireTrial();
         }
-        change.run("set_parameter", parameter.file(), parameter.key(), value);
+        change.run(function, parameter.file(), parameter.key(), value);
     }
 
     @Override
@@ -255,12 +269,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                             .isEmpty();
             if (key.matches(OF_ENGINE) && change.facts().has("engine") && now.equals(Optional.of("1"))) {
                 change.tell(key + " stays on, because the engine needs it");
-            } else if (key.matches("vm\\.dirty(_background)?_bytes") && earlier.equals("0")) {
-                change.tell(key + " stays until the next boot, because the kernel does not accept its earlier value");
             } else if (record.has(EARLIER) && now.isPresent() && !isOthers) {
                 change.tell("the earlier values are restored");
-                if (!now.get().equals(earlier)) {
-                    write(change, parameter, earlier);
+                if (earlier.equals("0") && record.has(TWIN)) {
+                    write(change, "restore_parameter", parameter.twin().orElseThrow(), spaced(record.text(TWIN)));
+                } else if (!now.get().equals(earlier)) {
+                    write(change, "restore_parameter", parameter, earlier);
                 }
             }
             change.delete(parameter.config("sysctl.d"));

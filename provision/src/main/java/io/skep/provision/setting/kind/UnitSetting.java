@@ -296,6 +296,10 @@ public record UnitSetting(
 
     private void set(SettingChange change, SettingFacts.Unit state, boolean boots, boolean runs, boolean rewritten) {
         if (rewritten || (!state.fixed() && boots != state.boots()) || (!state.brief() && runs != state.active())) {
+            // Any of the host's own units may be one that a login needs.
+            if (state.active() && !runs && !isCreated(change.record())) {
+                change.guard().requireTrial();
+            }
             change.guard().controls(unit());
             change.run("set_unit", unit(), boots, runs);
         }

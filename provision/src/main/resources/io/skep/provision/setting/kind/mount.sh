@@ -61,9 +61,9 @@ detach() {
     after attach "$1"
     changed=yes
 }
-# remount PATH PRESENT-OPTIONS OPTIONS. BusyBox's mount takes no options from fstab for this.
+# remount PATH SOURCE PRESENT-OPTIONS OPTIONS. With the source, mount adds no options from fstab or the present mount.
 remount() {
-    mount -o "remount,$3" "$1" || die "cannot mount $1 with the options $3"
-    undo mount -o "remount,$2" "$1"
+    mount -o "remount,$4" "$2" "$1" || die "cannot mount $1 with the options $4"
+    undo mount -o "remount,$3" "$2" "$1"
     changed=yes
 }

@@ -28,3 +28,8 @@ set_parameter() {
     changed=yes
 }
 check_parameter() { [ "$(tr '\t' ' ' < "$1")" = "$3" ] || die "the kernel reports $2 as $(cat "$1"), so write it that way"; }
+
+# Some parameters can only be raised, or turned on.
+restore_parameter() {
+    if (set_parameter "$@") > /dev/null 2>&1; then changed=yes; else echo "warning: the kernel does not take $2 back to $3, so it stays until the next boot"; fi
+}
