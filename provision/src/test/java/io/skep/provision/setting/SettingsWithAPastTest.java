@@ -235,6 +235,11 @@ class SettingsWithAPastTest {
             host.remove(line);
         }
         assertThat(host.exec(seen)).isEqualTo(before);
+
+        host.apply(lines.getFirst());
+        host.driftAndRepair(lines.getFirst(), "sed -i /^Port/d /srv/real.conf", "absent");
+        host.remove(lines.getFirst());
+        assertThat(host.exec(seen)).as("after a repair at the end of the file").isEqualTo(before);
     }
 
     @Test

@@ -82,6 +82,9 @@ record LineSetting(
     private static final String WRITTEN = "written";
     private static final String REPLACED = "replaced";
 
+    /** Marks a line that does not stand in the place of one that it replaced, as after others have deleted it. */
+    private static final String INSERTED = "inserted";
+
     /** The pattern identifies the line, so that another content is an update. */
     private static Entries withMatch(Entries spec) {
         Entries single = spec.get(CONTENT) instanceof Value.Text(String text)
@@ -285,6 +288,7 @@ record LineSetting(
                     + (!lines.isEmpty() && lines.getFirst().endsWith("\r") ? "\r" : "");
             record.put(WRITTEN, digest(line));
             if (selected.isEmpty()) {
+                record.put(INSERTED);
                 lines.add(place(change, text), raw);
             } else {
                 int index = selected.removeFirst();
@@ -326,7 +330,7 @@ record LineSetting(
         } else if (!absent || !taken.isEmpty()) {
             change.tell(taken.isEmpty() ? "the line is deleted" : "the earlier lines are restored");
             List<String> lines = new ArrayList<>(text.raw());
-            if (!absent && taken.isEmpty()) {
+            if (!absent && (taken.isEmpty() || record.has(INSERTED))) {
                 lines.remove(own.getFirst().intValue());
             } else if (!absent) {
                 lines.set(own.getFirst(), taken.removeFirst().raw());
