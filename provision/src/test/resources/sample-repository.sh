@@ -3,8 +3,8 @@
 # It is signed with the key /srv/sample/key where the package manager here can verify that.
 set -eu
 umask 022
-mkdir -p /srv/sample /tmp/sample
-cd /tmp/sample
+mkdir -p /srv/sample /srv/sample-build
+cd /srv/sample-build
 for name in hello needy; do
   mkdir -p $name/usr/share
   echo $name > $name/usr/share/$name

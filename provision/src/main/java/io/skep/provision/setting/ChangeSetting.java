@@ -27,6 +27,7 @@ import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.SettingScript.Query;
 import io.skep.provision.setting.kind.CommandSetting;
 import io.skep.provision.setting.kind.SettingKinds;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public record ChangeSetting(
     static final String DIFFERS = "differs";
 
     private static final int SHOWN_LINES = 12;
+    private static final int ATTEMPTS = 100;
 
     /** An earlier release planned a step that only makes containerd wait with {@code containerd_waits} instead of {@code differs}. */
     private record Added(
@@ -120,6 +122,21 @@ public record ChangeSetting(
         if (!remove) {
             validate(values, intent);
         }
+        for (int attempt = 1; !tryChange(context, values, intent); attempt++) {
+            if (attempt == ATTEMPTS) {
+                throw new RemoteException(target().label() + ": another run keeps changing the host's settings", true);
+            }
+            context.sleep(Duration.ofSeconds(1));
+        }
+        return remove
+                ? Entries.NONE
+                : KeptFields.record(SettingType.outputs(kind(), setting.claims()), KeptFields.in(spec), Entries.NONE);
+    }
+
+    /** Returns false, and changes nothing, if another topology has made a change between the reading and this one. */
+    private boolean tryChange(ApplyContext context, Entries values, SettingIntent intent)
+            throws RemoteException, InterruptedException {
+        Setting setting = kind().read(address, values);
         Connection host = context.connect(target());
         SettingControls controls = SettingControls.of(values);
         SettingFacts facts = read(context, host, Query.of(address, List.of(setting), controls, intent));
@@ -135,12 +152,7 @@ public record ChangeSetting(
             setting.deliver(context, address, target(), facts);
         }
         Optional<Command> command = change.command(kind(), controls, markers, SettingTrial.length());
-        if (command.isPresent()) {
-            carryOut(context, host, command.get());
-        }
-        return remove
-                ? Entries.NONE
-                : KeptFields.record(SettingType.outputs(kind(), setting.claims()), KeptFields.in(spec), Entries.NONE);
+        return command.isEmpty() || carryOut(context, host, command.get());
     }
 
     private void validate(Entries values, SettingIntent intent) {
@@ -173,7 +185,7 @@ public record ChangeSetting(
         return answers.getLast();
     }
 
-    private void carryOut(ApplyContext context, Connection host, Command command)
+    private boolean carryOut(ApplyContext context, Connection host, Command command)
             throws RemoteException, InterruptedException {
         // Each attempt decides anew, after any earlier one has ended, so it must not get that one's result.
         SettingFacts said = answer(
@@ -184,7 +196,9 @@ public record ChangeSetting(
                                 line -> report(context, line))
                         : host.run(command));
         List<String> output = said.output();
-        if (said.status() != 0) {
+        if (said.has("outdated")) {
+            return false;
+        } else if (said.status() != 0) {
             throw new UserError(
                     (target().label() + ": "
                                     + String.join(
@@ -201,6 +215,7 @@ public record ChangeSetting(
         for (String token : said.all("trial")) {
             new SettingTrial(context, host, token, said).confirm(target(), advice());
         }
+        return true;
     }
 
     private static void report(ApplyContext context, String line) {

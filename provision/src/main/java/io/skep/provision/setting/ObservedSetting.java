@@ -19,6 +19,7 @@ import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.SettingScript.Query;
+import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -95,7 +96,27 @@ final class ObservedSetting {
                 .map(spec -> arriving(kind.read(target.address(), spec), facts))
                 .orElse(List.of());
         return new SettingObservation(
-                kind, target, question.specs(), facts, question.intent().withClaims(List.of(), arriving));
+                kind,
+                target,
+                question.specs(),
+                facts,
+                question.intent().withClaims(List.of(), arriving).withSensitive(followsSecret()));
+    }
+
+    /** Returns whether the setting comes to a path where the state has another's sensitive content. */
+    private boolean followsSecret() {
+        Optional<String> path = target.desired()
+                .flatMap(spec -> kind.read(target.address(), spec).path());
+        return path.isPresent()
+                && !path.equals(target.stored()
+                        .flatMap(spec -> kind.read(target.address(), spec).path()))
+                && SettingReadings.onHost(context, host)
+                        .anyMatch(other -> other.stored()
+                                .filter(spec -> SettingObservation.isSensitive(spec)
+                                        && SettingKinds.read(other.address(), spec)
+                                                .path()
+                                                .equals(path))
+                                .isPresent());
     }
 
     private Observed observe(SettingFacts facts, List<String> dropped) {

@@ -76,7 +76,8 @@ class BootLockoutTest {
         LabHost lab = LabHost.start("real", directory);
         try (SettingsOnHost host = new SettingsOnHost(lab, directory)) {
             String path = "/etc/ssh/sshd_config.d/mine.conf";
-            host.applyWithoutConfirming(setting("file", "a", "path", path, "content", "DenyUsers admin\n"));
+            assertThat(host.send(host.command(setting("file", "a", "path", path, "content", "DenyUsers admin\n"))))
+                    .contains("=trial ");
             host.exec("test -e " + path);
 
             lab.reboot();

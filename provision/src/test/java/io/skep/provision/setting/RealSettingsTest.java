@@ -347,11 +347,22 @@ class RealSettingsTest {
     void a_change_that_locks_skep_out_is_undone() throws Exception {
         try (SettingsOnHost host = new SettingsOnHost(LabHost.start("real", directory), directory)) {
             String sshd = "/etc/ssh/sshd_config.d/mine.conf";
+            host.exec("mv /etc/pam.d/sshd /srv/pam; ln -s /srv/pam /etc/pam.d/sshd");
             host.expectRefusal(setting("file", "a", "path", sshd, "content", "Nonsense yes\n"), "sshd rejects");
             for (Resource lockout : List.of(
                     setting("file", "a", "path", sshd, "content", "DenyUsers admin\n"),
                     setting("file", "a", "path", "/home/admin/.ssh/authorized_keys", "content", BOB),
                     setting("unit", "a", "name", "systemd-user-sessions", "running", false),
+                    setting("unit", "a", "name", "systemd-user-sessions", "masked", true),
+                    setting(
+                            "line",
+                            "a",
+                            "path",
+                            "/etc/pam.d/sshd",
+                            "content",
+                            "account requisite pam_deny.so",
+                            "before",
+                            "common-account"),
                     setting("directory", "a", "path", "/home/admin", "mode", "0777"))) {
                 host.expectRefusal(lockout, "locks skep out");
                 host.reconnect();

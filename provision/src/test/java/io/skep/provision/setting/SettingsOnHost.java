@@ -90,16 +90,20 @@ public final class SettingsOnHost implements AutoCloseable {
         return decide(setting).warnings().stream().map(Warning::summary).toList();
     }
 
-    /** Makes a change as a run does that is killed right after it. */
-    void applyWithoutConfirming(Resource setting) throws Exception {
-        Command command = decide(setting)
+    /** Returns the command that applies a setting to the host as it is now. */
+    Command command(Resource setting) throws Exception {
+        return decide(setting)
                 .command(
                         SettingKinds.of(setting.address()).orElseThrow(),
                         SettingControls.of(setting.spec()),
                         List.of(),
                         Duration.ofHours(1))
                 .orElseThrow();
-        assertThat(context.connect(HOST).run(command).stdout()).contains("=trial ");
+    }
+
+    /** Runs a command without confirming its trial, as a run does that is killed right after it. */
+    String send(Command command) throws Exception {
+        return context.connect(HOST).run(command).stdout();
     }
 
     private SettingChange decide(Resource setting) throws Exception {

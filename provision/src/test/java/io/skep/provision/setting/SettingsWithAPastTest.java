@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.remote.Command;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.lab.LabHost;
 import java.nio.file.Path;
@@ -144,6 +145,83 @@ class SettingsWithAPastTest {
         assertThat(host.exec("xargs < /srv/ini; " + rights)).isEqualTo("[a] port=3 [b] port=3 [c]\n-rw-rw----+");
         host.remove(line);
         assertThat(host.exec("xargs < /srv/ini")).isEqualTo("[a] port=3 [b] port=1 port=3 [c]");
+    }
+
+    @Test
+    void a_file_gains_no_acl_and_gets_its_mode_back() throws Exception {
+        host.exec("""
+                mkdir /srv/acl; echo theirs > /srv/acl/f; chmod 640 /srv/acl/f
+                echo 'a /srv/acl - - - - default:user:admin:rw' | systemd-tmpfiles --create -
+                """);
+        host.apply(setting("line", "a", "path", "/srv/acl/f", "content", "mine"));
+        assertThat(host.exec("ls -l /srv/acl/f")).startsWith("-rw-r----- ");
+
+        Resource onlyMode = setting(
+                "file",
+                "a",
+                "path",
+                "/srv/acl/f",
+                "content",
+                "theirs\nmine\n",
+                "mode",
+                "0600",
+                "kept",
+                List.of("content"));
+        host.apply(onlyMode);
+        host.remove(onlyMode);
+        assertThat(host.exec("stat -c %a /srv/acl/f")).isEqualTo("640");
+    }
+
+    @Test
+    void a_bind_mounts_options_never_reach_its_source() throws Exception {
+        host.exec("""
+                mkdir /mnt/source; mount -t tmpfs tmpfs /mnt/source
+                printf '[Service]\\nExecStart=sh -c "test ! -w /mnt/bound && sleep 222"\\n' > /etc/systemd/system/bound.service
+                systemctl start bound
+                """);
+        Resource bound = setting(
+                "mount", "b", "path", "/mnt/bound", "device", "/mnt/source", "type", "none", "options", "bind,ro");
+        host.apply(bound);
+        host.expectRefusal(
+                bound.withSpec(bound.spec()
+                        .with("options", Values.text("bind"))
+                        .with("restart", Values.texts(List.of("bound")))),
+                "The change was undone");
+        host.exec("touch /mnt/source/written && ! touch /mnt/bound/other");
+        host.remove(bound);
+    }
+
+    @Test
+    void each_file_gets_its_own_past_back_after_a_link_has_moved() throws Exception {
+        host.exec(
+                "cd /opt; for n in 1 2; do mkdir r$n; echo k=$n > r$n/whole; echo k=$n > r$n/lines; done; ln -s r1 cur");
+        List<Resource> settings = List.of(
+                setting("file", "a", "path", "/opt/cur/whole", "content", "k=skep\n"),
+                setting("line", "a", "path", "/opt/cur/lines", "match", "^k=", "content", "k=skep"));
+        for (String release : List.of("r2", "r1")) {
+            for (Resource setting : settings) {
+                host.apply(setting);
+            }
+            host.exec("ln -sfT " + release + " /opt/cur");
+        }
+        assertThat(host.exec("cat /opt/r[12]/* | xargs")).isEqualTo("k=1 k=1 k=skep k=skep");
+        for (Resource setting : settings) {
+            host.remove(setting);
+        }
+        assertThat(host.exec("cat /opt/r[12]/* | xargs")).isEqualTo("k=1 k=1 k=2 k=2");
+    }
+
+    @Test
+    void a_change_that_another_has_overtaken_does_nothing() throws Exception {
+        host.exec("echo original > /srv/race");
+        Command overtaken = host.command(setting("file", "a", "path", "/srv/race", "content", "late"));
+        Resource early = setting("file", "a", "path", "/srv/race", "content", "early");
+        host.apply(early);
+
+        assertThat(host.send(overtaken)).contains("=outdated");
+
+        host.remove(early);
+        assertThat(host.exec("cat /srv/race")).isEqualTo("original");
     }
 
     @Test
@@ -302,7 +380,8 @@ class SettingsWithAPastTest {
         assertThat(host.exec(seen)).isEqualTo(before);
 
         host.expectRefusal(
-                setting("package", "b", "names", List.of("hello"), "absent", true), "other packages need it: needy");
+                setting("package", "b", "names", List.of("hello"), "absent", true),
+                "would change other packages: needy");
         assertThat(host.exec(seen)).isEqualTo(before);
         Resource absent = setting("package", "b", "names", List.of("hello", "needy"), "absent", true);
         host.apply(absent);

@@ -71,6 +71,10 @@ class DisksAndModulesTest {
         host.exec("losetup /dev/loop7 /srv/first");
         assertThat(apply(mount.formatted("noatime"))).contains("Apply complete");
         assertThat(host.exec("findmnt -no SOURCE /data")).containsExactly("/dev/loop7");
+        host.exec("sync; cp /srv/first /srv/copy; losetup /dev/loop4 /srv/copy");
+        assertThat(apply(mount.formatted("noatime").replace("loop6", "loop4")))
+                .contains("has the same UUID as /dev/loop7");
+        host.exec("losetup -d /dev/loop4");
         assertThat(apply("")).contains("Apply complete");
     }
 

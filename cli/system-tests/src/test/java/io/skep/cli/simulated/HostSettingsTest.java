@@ -126,6 +126,23 @@ class HostSettingsTest {
         fleet.runSuccessfully("plan", "-detailed-exitcode");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            file "next" { path = "/env"  content = "public" }
+            line "next" { path = "/env"  match = "^password"  absent = true }
+            """)
+    void a_block_that_follows_a_sensitive_one_does_not_print_its_content(String next) throws IOException {
+        Files.writeString(directory.resolve("secret.txt"), "password=CANARY\n");
+        String first = "file \"env\" { path = \"/env\"  content = sensitive(file(\"secret.txt\")) }";
+        Fleet fleet = new Fleet(directory, first);
+        fleet.edit(first, next);
+
+        assertThat(fleet.runSuccessfully("plan", "-out=next.plan"))
+                .contains(".next[")
+                .doesNotContain("CANARY");
+        assertThat(directory.resolve("next.plan")).content().doesNotContain("CANARY");
+    }
+
     @Test
     void a_path_passes_between_kinds_as_it_is() throws IOException {
         String path = "/etc/systemd/system/nap.service";

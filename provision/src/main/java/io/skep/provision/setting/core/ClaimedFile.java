@@ -30,17 +30,36 @@ public record ClaimedFile(String record, String path) {
             query(script);
         } else {
             script.run("say_content", path, content.map(HostFile::fingerprintOf));
+            queryPlace(script);
         }
     }
 
     public void query(SettingScript script) {
         script.run("say_fingerprint", path);
+        queryPlace(script);
+    }
+
+    private void queryPlace(SettingScript script) {
+        script.run("say_place", path).run("say_former", record, "say_fingerprint");
+    }
+
+    private String place(SettingChange change) {
+        return change.facts().first("place", path).orElse(path);
+    }
+
+    /** A download's checksum stands for its content. */
+    private static boolean isKept(SettingChange change) {
+        return change.keeps(CONTENT) || change.keeps("sha256");
     }
 
     /** Sets the fields {@code content} and {@code content_base64}. */
     public void observe(SettingObservation seen) {
         UndoRecord notes = seen.facts().record(record);
-        if (!seen.intent().keeps(CONTENT)) {
+        if (seen.intent().phase() == Phase.LEAVING
+                && HostFile.fingerprintOf(seen.facts().file(path)).equals(notes.text(WRITTEN))) {
+            // It is what skep wrote, and the source of a secret may be gone.
+            return;
+        } else if (!seen.intent().keeps(CONTENT)) {
             seen.setContent(
                     seen.facts().file(path), notes.has(SHARED) || seen.intent().phase() == Phase.LEAVING);
         } else if (notes.has(CLAIMED) && !notes.has(SHARED)) {
@@ -79,13 +98,21 @@ public record ClaimedFile(String record, String path) {
             return false;
         }
         UndoRecord notes = change.record(record);
+        if (hasMoved(change)) {
+            change.warn(
+                    "Path leads to another file",
+                    path + " now leads to " + place(change) + ", so skep restores the file that it led to.",
+                    "If that is not meant, correct the link.");
+            release(change, Optional.empty());
+        }
+        notes.notePlace(path, place(change));
         if (!notes.has(CLAIMED)) {
             file.ifPresent(_ -> notes.putOnHost(EARLIER, "keep_file", path, record));
             notes.put(CLAIMED);
         } else if (hasWritten(notes) && !notes.has(WRITTEN)) {
             notes.put(WRITTEN);
         }
-        if (change.keeps(CONTENT)) {
+        if (isKept(change)) {
             notes.put(SHARED);
         } else {
             notes.remove(SHARED);
@@ -148,20 +175,39 @@ public record ClaimedFile(String record, String path) {
      * @param first the content in the state, for a record that has no fingerprint
      */
     public boolean release(SettingChange change, Optional<byte[]> first) {
+        String place = change.record(record)
+                .formerPlace(place(change))
+                .filter(_ -> hasMoved(change))
+                .orElse(path);
+        return new ClaimedFile(record, place).releaseHere(change, first, !place.equals(path));
+    }
+
+    /** A file that has come along with its directory is still the same. */
+    private boolean hasMoved(SettingChange change) {
+        UndoRecord notes = change.record(record);
+        return notes.formerPlace(place(change))
+                .filter(former -> change.facts().file(former).isPresent()
+                        || notes.text(WRITTEN).equals(HostFile.NONE)
+                        || !HostFile.fingerprintOf(change.facts().file(path)).equals(notes.text(WRITTEN)))
+                .isPresent();
+    }
+
+    private boolean releaseHere(SettingChange change, Optional<byte[]> first, boolean isFormer) {
         UndoRecord notes = change.record(record);
         Optional<HostFile> file = change.facts().file(path);
         if (!notes.has(CLAIMED)) {
             return false;
         }
         boolean isWritten = HostFile.fingerprintOf(file).equals(notes.text(WRITTEN));
-        boolean isShared = notes.has(SHARED)
-                || change.keeps(CONTENT)
-                || notes.text(WRITTEN).equals(HostFile.NONE);
-        // It keeps its owner and mode too, because the earlier ones may expose what it holds now.
-        boolean stays = (isShared && !isWritten && (file.isPresent() || !hasWritten(notes)))
+        boolean isShared =
+                notes.has(SHARED) || isKept(change) || notes.text(WRITTEN).equals(HostFile.NONE);
+
+        boolean stays = (isFormer && file.isEmpty() && !isWritten)
+                || (isShared && !isWritten && (file.isPresent() || !hasWritten(notes)))
                 || file.filter(found -> !found.isRegular() && !found.isLink()).isPresent();
         if (stays) {
             change.tell("the file stays, because skep did not write its content");
+            file.filter(HostFile::isRegular).ifPresent(found -> restoreOwner(change, found));
             if (notes.has(EARLIER) && hasWritten(notes)) {
                 change.tell("the earlier file is kept in " + UndoRecord.STORE + record + ".earlier.*");
                 change.run("spare_file", path, record);
@@ -181,6 +227,23 @@ public record ClaimedFile(String record, String path) {
         }
         Stream.of(CLAIMED, EARLIER, WRITTEN, SHARED).forEach(notes::remove);
         return !stays;
+    }
+
+    /** The earlier owner and mode return only with the earlier content, because they may expose any other. */
+    private void restoreOwner(SettingChange change, HostFile file) {
+        change.facts()
+                .file(UndoRecord.STORE + record + "/" + EARLIER)
+                .filter(HostFile::isRegular)
+                .ifPresent(earlier -> {
+                    FileOwner owner = FileOwner.of(earlier.uid(), earlier.gid(), earlier.mode())
+                            .unlessKept(change, Optional.of(file));
+                    if (!owner.describes(file) && earlier.fingerprint().equals(file.fingerprint())) {
+                        change.tell("it gets its earlier owner and mode");
+                        owner.set(change, path, earlier.mode());
+                    } else if (!owner.describes(file)) {
+                        change.tell("it keeps its present owner and mode, because its content has changed");
+                    }
+                });
     }
 
     /** Releases the path, and closes a record that holds nothing else. */

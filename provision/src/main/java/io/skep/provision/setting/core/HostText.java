@@ -12,10 +12,11 @@ import java.util.stream.IntStream;
 /**
  * A file on a host whose lines skep edits. Other lines keep their bytes, whatever their encoding and line ends.
  *
+ * @param given the path that was asked for
  * @param path where the file is, at the end of any link
  * @param raw the lines, with one character for each byte
  */
-public record HostText(String path, Optional<HostFile> file, List<String> raw) {
+public record HostText(String given, String path, Optional<HostFile> file, List<String> raw) {
 
     /** Reads what {@code say_text} or {@code say_content} has reported. */
     public static HostText of(SettingFacts facts, String path) {
@@ -25,7 +26,7 @@ public record HostText(String path, Optional<HostFile> file, List<String> raw) {
                 .map(bytes -> new String(bytes, ISO_8859_1))
                 .orElse("");
         List<String> lines = List.of(text.split("\n", -1));
-        return new HostText(real, file, lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines);
+        return new HostText(path, real, file, lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines);
     }
 
     /** Returns a line as text, without a carriage return at its end. */
@@ -72,6 +73,7 @@ public record HostText(String path, Optional<HostFile> file, List<String> raw) {
     public void write(SettingChange change, List<String> lines, FileOwner owner, String validate) {
         if (!lines.equals(raw) && requireEditable(change)) {
             change.run("expect", path, HostFile.fingerprintOf(file));
+            change.guard().touches(given);
             change.write(path, join(lines), owner, 0644, validate);
         }
     }

@@ -17,9 +17,9 @@ public final class LockoutGuard {
     private static final String SSH_UNIT_FILE =
             "/(etc|run|lib|usr/lib)/systemd/system/sshd?\\.(socket|service).*|/etc/(default/ssh|sysconfig/sshd|conf\\.d/sshd|init\\.d/sshd?|ssh/sshd_not_to_be_run)";
     private static final Pattern LOGIN_PATH =
-            Pattern.compile("/etc|/home|/usr|/(etc|run)/nologin|/usr/local/bin/(sudo|sh|env)"
+            Pattern.compile("/etc/.*/authorized_keys.*|/etc|/home|/usr|/(etc|run)/nologin|/usr/local/bin/(sudo|sh|env)"
                     + "|/etc/(passwd|shadow|group|nsswitch\\.conf|shells|environment)"
-                    + "|/etc/(ssh|sudo|pam|security|hosts|bash|ld\\.so|crypto-policies).*|(/usr)?/(s?bin|lib).*|"
+                    + "|/etc/(ssh|sudo|pam|authselect|security|hosts|bash|ld\\.so|crypto-policies).*|(/usr)?/(s?bin|lib).*|"
                     + SSH_UNIT_FILE);
     private static final Pattern BOOT_PATH = Pattern.compile(
             "/boot/.*|/etc/(fstab|crypttab|nftables\\.conf|default/grub.*|sysconfig/(network|ip6?tables|nftables).*"

@@ -59,6 +59,7 @@ public final class SettingChange {
                             && !facts.unit(unit).loaded())
                     .forEach(unit -> change.missing("unit " + unit));
             change.setting.apply(change);
+            change.noteSensitivity();
         } else if (!change.dropped.isEmpty()) {
             change.setting.remove(change);
         }
@@ -77,6 +78,20 @@ public final class SettingChange {
                             other + " manages " + claim + " too. Each apply sets its own values.", lineage));
         }
         record.own(intent.owner(), address.block(), arriving);
+    }
+
+    /** Another block, or another topology, may come to read the content. */
+    private void noteSensitivity() {
+        setting.claims().stream()
+                .map(claim -> record(setting.record(claim)))
+                .filter(UndoRecord::exists)
+                .forEach(record -> {
+                    if (intent.sensitive()) {
+                        record.put(UndoRecord.SENSITIVE);
+                    } else if (!keeps(SettingKind.CONTENT)) {
+                        record.remove(UndoRecord.SENSITIVE);
+                    }
+                });
     }
 
     /** Only the last topology to leave restores what was there. */
@@ -279,6 +294,10 @@ public final class SettingChange {
             markers.forEach(marker -> all.run("if_changed", "mark", id, marker));
         }
         return Optional.of(SettingScript.change(
-                setting, kind.keyword() + " " + id, all.calls(), kind.has(SettingKind.Trait.DETACHED)));
+                setting,
+                kind.keyword() + " " + id,
+                facts.first("revision", "last").orElse(""),
+                all.calls(),
+                kind.has(SettingKind.Trait.DETACHED)));
     }
 }

@@ -47,6 +47,10 @@ public record SettingIntent(
         return new SettingIntent(phase, kept, leaving, coming, differs, sensitive, login, owner);
     }
 
+    public SettingIntent withSensitive(boolean other) {
+        return new SettingIntent(phase, kept, dropped, arriving, differs, other, login, owner);
+    }
+
     public boolean keeps(String field) {
         return kept.contains(field);
     }

@@ -218,9 +218,13 @@ public final class SettingObservation {
                 .orElseGet(() -> file.map(HostFile::describe).orElse("(no file)")));
     }
 
-    /** What the host has is sensitive if any content is or was. */
+    /** What the host has is sensitive if any content is or was, also that of another block which wrote there. */
     public Value hide(Value content) {
-        return content instanceof Value.Text && specs().anyMatch(SettingObservation::isSensitive)
+        boolean isOthers = (intent.sensitive()
+                        || facts.all("note").stream().anyMatch(note -> note.endsWith("\t" + UndoRecord.SENSITIVE)))
+                && specs().noneMatch(
+                                spec -> content.equals(spec.get(CONTENT)) || content.equals(spec.get(CONTENT_BASE64)));
+        return content instanceof Value.Text && (isOthers || specs().anyMatch(SettingObservation::isSensitive))
                 ? new Value.Secret(content, OBSERVED)
                 : content;
     }

@@ -125,10 +125,12 @@ public final class SettingScript {
     }
 
     /** Returns the command that makes a change. Unless it is to run detached, the actions are in its input. */
-    static Command change(Setting setting, String subject, List<List<String>> actions, boolean detached) {
+    static Command change(
+            Setting setting, String subject, String revision, List<List<String>> actions, boolean detached) {
         String library = core("facts") + core("transaction") + core("files") + core("units") + setting.script();
         String text = "library=" + Command.singleQuote(library) + "\neval \"$library\"\n" + START + "actions() {\n"
-                + format(actions) + "}\nchange " + Command.singleQuote(subject) + "\n" + FINISH + "exit $status\n";
+                + format(actions) + "}\nchange " + Command.singleQuote(subject) + " " + Command.singleQuote(revision)
+                + "\n" + FINISH + "exit $status\n";
         return detached
                 ? Command.mutating("sh", "-c", "{\n" + text + "} < /dev/null\n", MARKER)
                         .withTimeout(LONG)

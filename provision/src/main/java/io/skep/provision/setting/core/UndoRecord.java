@@ -3,6 +3,7 @@ package io.skep.provision.setting.core;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -17,7 +18,10 @@ public final class UndoRecord {
 
     public static final String STORE = "/var/lib/skep/settings/";
 
+    static final String SENSITIVE = "sensitive";
+
     private static final String FORMAT = "format";
+    private static final String PLACE = "place";
     private static final String OWNER = "owner.";
 
     /** Stands for the topology that wrote a record of format 1, once another has joined it. */
@@ -116,6 +120,19 @@ public final class UndoRecord {
             remove(note);
         }
         put(own, lines);
+    }
+
+    /** Returns the file that skep changed, if a link has come to lead its path to another. */
+    public Optional<String> formerPlace(String now) {
+        return Optional.of(text(PLACE)).filter(place -> !place.isEmpty() && !place.equals(now));
+    }
+
+    public void notePlace(String path, String now) {
+        if (now.equals(path)) {
+            remove(PLACE);
+        } else {
+            put(PLACE, now);
+        }
     }
 
     public void add(String note, String line) {

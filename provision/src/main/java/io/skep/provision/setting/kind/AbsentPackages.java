@@ -81,7 +81,7 @@ record AbsentPackages(List<String> names) implements Setting {
                 .distinct()
                 .toList();
         script.run("say_packages", all);
-        all.forEach(name -> script.record(automaticRecord(name)));
+        all.forEach(name -> script.record(automaticRecord(name)).record(record(name + PackageSetting.HOLD)));
         if (names.stream().anyMatch(NETWORK::containsKey)) {
             LockoutGuard.NETWORK_UNITS.forEach(script::unit);
         }
@@ -102,14 +102,18 @@ record AbsentPackages(List<String> names) implements Setting {
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
         List<String> installed = with(facts, "installed", names);
-        with(facts, "held", installed).forEach(name -> change.refuse(name + " is held"));
+        // A hold of skep's own goes with its block, which this plan must remove.
+        with(facts, "held", installed).stream()
+                .filter(name ->
+                        !change.record(record(name + PackageSetting.HOLD)).exists())
+                .forEach(name -> change.refuse(name + " is held"));
         checkBoot(change, installed);
         List<String> dependents = facts.all("dependent", SettingScript.digest(names.toString()));
         if (!dependents.isEmpty()) {
             change.warn(
                     "Other packages need an absent one",
-                    "the step fails while " + Wording.list(dependents, 8) + " stay installed.",
-                    "Add them to \"names\", unless this plan removes them.");
+                    "the step fails as long as it would change other packages: " + Wording.list(dependents, 8) + ".",
+                    "Add those that may go to \"names\", and install a replacement with another block first.");
         }
         runFor(
                 change,

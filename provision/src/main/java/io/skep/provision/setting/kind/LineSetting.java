@@ -15,6 +15,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.ClaimedFile;
 import io.skep.provision.setting.core.FileOwner;
 import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.HostText;
@@ -170,7 +171,9 @@ record LineSetting(
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        script.run("say_text", path);
+        // That record says whether the file is sensitive.
+        script.run("say_text", path).record(ClaimedFile.at(path.orElseThrow()).record());
+        script.run("say_former", record(subject().orElseThrow()), "say_content");
         sshdKeyword().ifPresent(keyword -> script.run("say_sshd_setting", keyword));
     }
 
@@ -268,6 +271,15 @@ record LineSetting(
     public void apply(SettingChange change) {
         HostText text = HostText.of(change.facts(), path.orElseThrow());
         UndoRecord record = change.record();
+        if (record.formerPlace(text.path()).flatMap(change.facts()::file).isPresent()) {
+            change.warn(
+                    "Path leads to another file",
+                    text.given() + " now leads to " + text.path()
+                            + ", so skep restores the lines of the file that it led to.",
+                    "If that is not meant, correct the link.");
+            remove(change);
+        }
+        record.notePlace(text.given(), text.path());
         List<Integer> selected = new ArrayList<>(selected(text, record));
         if (!text.requireEditable(change) || (change.keeps(CONTENT) && !absent && !selected.isEmpty())) {
             return;
@@ -314,8 +326,13 @@ record LineSetting(
 
     @Override
     public void remove(SettingChange change) {
-        HostText text = HostText.of(change.facts(), path.orElseThrow());
         UndoRecord record = change.record();
+        HostText now = HostText.of(change.facts(), path.orElseThrow());
+        // A file that is no longer at its former place has moved with its lines.
+        HostText text = record.formerPlace(now.path())
+                .map(former -> HostText.of(change.facts(), former))
+                .filter(former -> former.file().isPresent())
+                .orElse(now);
         List<TakenLine> taken = new ArrayList<>(
                 record.lines(REPLACED).stream().map(TakenLine::parse).toList());
         // Another block may have taken its section's first line away.

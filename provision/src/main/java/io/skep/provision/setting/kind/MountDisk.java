@@ -5,6 +5,7 @@ import io.skep.provision.setting.core.SettingFacts;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a host says about the device of a local mount, which is a path, a label or a UUID. */
 record MountDisk(SettingFacts facts, String device) {
@@ -25,6 +26,17 @@ record MountDisk(SettingFacts facts, String device) {
     /** Returns the disk's name in fstab, which does not change at boot. */
     Optional<String> uuid() {
         return probe("UUID").filter(_ -> isBlockDevice()).map("UUID="::concat);
+    }
+
+    /** Refuses a copy of another attached disk, because fstab could not tell them apart. All disks of a Btrfs share a UUID. */
+    void requireUnique(SettingChange change, Optional<String> mountedTwin) {
+        Stream.concat(mountedTwin.stream(), facts.first("by_uuid", device).stream())
+                .filter(other -> uuid().isPresent()
+                        && !path().equals(Optional.of(other))
+                        && !probe("TYPE").equals(Optional.of("btrfs")))
+                .findFirst()
+                .ifPresent(other -> change.refuse(device + " has the same UUID as " + other
+                        + ". Detach one, or give it a new UUID with tune2fs -U random or xfs_admin -U generate"));
     }
 
     private Optional<String> probe(String name) {

@@ -5,6 +5,10 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 import static io.skep.provision.setting.core.SettingKind.FLAG;
 import static io.skep.provision.setting.core.SettingKind.TEXT;
+import static io.skep.provision.setting.kind.MountOptions.PATIENCE;
+import static io.skep.provision.setting.kind.MountOptions.effective;
+import static io.skep.provision.setting.kind.MountOptions.isBind;
+import static io.skep.provision.setting.kind.MountOptions.isMountedWith;
 
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
@@ -23,7 +27,6 @@ import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,9 +70,6 @@ public record MountSetting(
     private static final String OPTIONS = "options";
     private static final String EXISTED = "existed";
 
-    /** What systemd makes of {@code bg}. Otherwise it gives up on a server after 90 seconds, and the engine stays down. */
-    private static final String PATIENCE = ",x-systemd.mount-timeout=infinity,retry=10000";
-
     public MountSetting {
         path = path.map(DirectorySetting::withoutTrailingSlash);
     }
@@ -102,19 +102,6 @@ public record MountSetting(
                 && facts.hasSystemd()
                 && !options.matches("(.*,)?(bg|retry=.*|x-systemd\\.(mount-timeout=.*|automount))(,.*)?");
         return ",nofail" + (isShare() ? ",_netdev" : "") + (patient ? PATIENCE : "");
-    }
-
-    /** Returns the options without those that only concern the boot. */
-    private static String effective(String options) {
-        String rest = Stream.of(options.replace(PATIENCE, "").split(",", -1))
-                .filter(option -> !option.matches("nofail|_netdev|defaults|"))
-                .collect(Collectors.joining(","));
-        return rest.isEmpty() ? "defaults" : rest;
-    }
-
-    private static boolean isMountedWith(String mounted, String options) {
-        return options.equals("defaults")
-                || List.of(FstabEntry.field(mounted, 3).split(",", -1)).containsAll(List.of(options.split(",", -1)));
     }
 
     private String dropIn(String unit) {
@@ -232,6 +219,14 @@ public record MountSetting(
                         .filter(fields -> !fields.contains(DEVICE))
                         .isPresent();
         if (recorded.isEmpty()) {
+            if (!unchanged) {
+                named.requireUnique(
+                        change,
+                        change.facts()
+                                .first("source", point())
+                                .filter(_ ->
+                                        recordedDisk(change.facts(), record).isPresent()));
+            }
             return named;
         } else if (unchanged && recorded.get().path().isPresent()) {
             return recorded.get();
@@ -243,7 +238,8 @@ public record MountSetting(
         } else if (named.path().isPresent()) {
             change.warn(
                     "Mount gets another disk",
-                    named.device() + " is not the disk that skep mounted at " + point() + ", and takes its place.",
+                    named.device() + " is not the disk that skep mounted at " + point()
+                            + ", and takes its place. Settings below it need a second apply.",
                     "To keep the disk, set device = \"" + recorded.get().device() + "\".");
         }
         return named;
@@ -323,6 +319,7 @@ public record MountSetting(
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
         } else if (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted))) {
             remount(change, mounted.get(), wanted);
+            warnOfFixedOptions(change, FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3), wanted);
         }
         requireForEngine(change);
     }
@@ -336,6 +333,10 @@ public record MountSetting(
                         .orElse(type),
                 line.filter(_ -> change.keeps(OPTIONS))
                         .map(text -> FstabEntry.field(text, 3))
+                        .or(() -> change.facts()
+                                .first("mounted", point())
+                                .filter(_ -> change.keeps(OPTIONS))
+                                .map(text -> FstabEntry.field(text, 3) + added(change.facts())))
                         .orElse(options + added(change.facts())));
         return line.filter(text -> Stream.of(DEVICE, "type", OPTIONS).anyMatch(change::keeps)
                         && Stream.of(0, 2, 3)
@@ -351,12 +352,27 @@ public record MountSetting(
                     point() + " is mounted already, and gets its new options when it is mounted again.",
                     "Unmount it and apply again, or reboot.");
         } else {
+            // Without it, the options would reach the whole file system that the mount shows a part of.
+            String scope = isBind(options)
+                            || change.record().lines(FstabEntry.EARLIER).stream()
+                                    .anyMatch(line -> isBind(FstabEntry.field(line, 3)))
+                    ? "bind,"
+                    : "";
             change.run(
                     "remount",
                     point(),
                     FstabEntry.field(mounted, 0).replace("\\040", " "),
-                    FstabEntry.field(mounted, 3),
-                    wanted);
+                    scope + FstabEntry.field(mounted, 3),
+                    isBind(wanted) ? wanted : scope + wanted);
+        }
+    }
+
+    private void warnOfFixedOptions(SettingChange change, String before, String after) {
+        if (isInMemory(type) && MountOptions.differInFixed(before, after)) {
+            change.warn(
+                    "Mount keeps some options for now",
+                    point() + " gets another mode, owner or default size only when it is mounted again.",
+                    "Set its owner and mode with a directory block, or add reboot = true.");
         }
     }
 
@@ -376,6 +392,11 @@ public record MountSetting(
         if (mounted.isEmpty()) {
             if (facts.file(point()).filter(file -> !file.isDirectory()).isPresent()) {
                 change.refuse(point() + " exists and is not a directory");
+            } else if (facts.first("real", point())
+                    .filter(real -> !real.equals(point()))
+                    .isPresent()) {
+                change.refuse(point() + " is below a link, so name "
+                        + facts.first("real", point()).orElseThrow());
             } else if (facts.has("filled", point())) {
                 change.refuse(point() + " is not empty, and the mount would hide its contents");
             }
@@ -427,7 +448,10 @@ public record MountSetting(
                             && !change.keeps(OPTIONS)
                             && !record.text(EXISTED).isEmpty())
                     .filter(now -> !FstabEntry.field(now, 3).equals(record.text(EXISTED)))
-                    .ifPresent(now -> remount(change, now, record.text(EXISTED)));
+                    .ifPresent(now -> {
+                        remount(change, now, record.text(EXISTED));
+                        change.run("check_options", FstabEntry.escape(point()), record.text(EXISTED));
+                    });
         } else {
             if (isInMemory(type) && mounted.isPresent() && change.facts().has("filled", point())) {
                 change.lose("it is unmounted, and its files are lost");

@@ -63,7 +63,7 @@ public record PackageSetting(
     /** The suffix of the record of a package that was marked as a dependency before. */
     static final String AUTOMATIC = "=auto";
 
-    private static final String HOLD = "=hold";
+    static final String HOLD = "=hold";
     private static final String EARLIER = "earlier";
 
     /** Returns the program for which declared volumes imply a block. One that was installed by hand serves as well. */

@@ -142,7 +142,11 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         UndoRecord record = change.record();
         boolean swapping = change.facts().has("swapping", file());
         FstabEntry.of(change.facts(), 0, file()).restore(change, record);
-        if (record.has(CREATED) && change.facts().has("swap_file", file())) {
+        if (record.has(CREATED)
+                && change.facts()
+                        .file(file())
+                        .filter(found -> change.facts().has("swap_file", file()) || !record.has(FstabEntry.ENTRY))
+                        .isPresent()) {
             change.tell("the swap file is deleted");
             delete(change, swapping);
         } else {

@@ -49,10 +49,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
     private static final String SHARED = "shared";
     private static final String TWIN = "twin";
 
-    private static final Map<String, String> TWINS = Map.of(
-            "vm.dirty_bytes", "vm.dirty_ratio",
-            "vm.dirty_background_bytes", "vm.dirty_background_ratio",
-            "vm.overcommit_kbytes", "vm.overcommit_ratio");
+    private static final List<List<String>> TWINS = List.of(
+            List.of("vm.dirty_bytes", "vm.dirty_ratio"),
+            List.of("vm.dirty_background_bytes", "vm.dirty_background_ratio"),
+            List.of("vm.overcommit_kbytes", "vm.overcommit_ratio"));
 
     /** A parameter exists only once its module is loaded, and a boot skips one that does not exist. */
     private static final Map<String, String> MODULES = Map.of(
@@ -79,7 +79,10 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
         /** Returns the parameter that the kernel sets to 0 when this one gets a value. */
         Optional<Parameter> twin() {
-            return Optional.ofNullable(TWINS.get(key)).map(Parameter::new);
+            return TWINS.stream()
+                    .filter(pair -> pair.contains(key))
+                    .map(pair -> new Parameter(pair.get(1 - pair.indexOf(key))))
+                    .findFirst();
         }
 
         Optional<String> module() {
@@ -254,7 +257,12 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
         if (parameter.key().startsWith("net.")) {
             change.guard().requireTrial();
         }
-        change.run(function, parameter.file(), parameter.key(), value);
+        change.run(
+                function,
+                parameter.file(),
+                parameter.key(),
+                value,
+                parameter.twin().map(Parameter::file));
     }
 
     @Override

@@ -24,6 +24,7 @@ say_lines() { while IFS= read -r line || [ -n "$line" ]; do say_of "$1" "$2" "$l
 # say_host ID: what concerns every setting.
 say_host() {
     say init $init
+    [ ! -e "$run/revision" ] || say_lines revision last "$run/revision"
     [ ! -e "$run/due/$1" ] || say due
     [ ! -e "$trial/subject" ] || say_lines trial subject "$trial/subject"
     set +f; set -- "$store"/undo-failed.*; set -f
@@ -36,6 +37,7 @@ say_record() {
     [ ! -e "$store/$1" ] || say_of record "$1"
     if [ -f "$store/$1" ] && [ -s "$store/$1" ]; then say_of note "$1" format; fi
     if [ -e "$store/$1/claimed" ] && [ ! -e "$store/$1/written" ]; then say_file "$store/$1/claimed"; fi
+    if [ -e "$store/$1/claimed" ] && [ -e "$store/$1/shared" ]; then say_fingerprint "$store/$1/earlier"; fi
     set +f; set -- "$store/$1"/* "$store/$1".owner.*; set -f
     for each; do
         exists "$each" || continue
@@ -74,12 +76,19 @@ say_content() {
 
 # For a file whose lines are edited, which happens at the end of a link.
 say_text() {
-    if [ -L "$1" ] && [ -e "$1" ]; then
-        say_of real "$1" "$(readlink -f "$1")"
-        set -- "$(readlink -f "$1")"
-    fi
-    say_content "$1"
+    real=$1
+    [ ! -e "$1" ] || real=$(readlink -f "$1")
+    say_of real "$1" "$real"
+    say_content "$real"
 }
+
+# Reports where a path leads through linked directories.
+say_place() {
+    real=$(readlink -m "${1%/*}/" 2> /dev/null || readlink -f "${1%/*}/" || echo "${1%/*}")
+    say_of place "$1" "${real%/}/${1##*/}"
+}
+# say_former RECORD FUNCTION: reports the file that a record's path led to.
+say_former() { [ ! -s "$store/$1/place" ] || "$2" "$(cat "$store/$1/place")"; }
 
 # Reports the nearest ancestor that exists.
 say_parent() {

@@ -38,6 +38,8 @@ is_same() { [ "$(stat -c %f:%u:%g "$1")$(fingerprint "$1")" = "$(stat -c %f:%u:%
 stage() {
     staged=$(mktemp "${1%/*}/.skep.XXXXXX")
     tidy rm -f "$staged"
+    # A file that is replaced must not gain its directory's default ACL.
+    if [ -f "$1" ] && has install; then install -m 600 /dev/null "$staged"; fi
 }
 
 replace() {
@@ -49,7 +51,7 @@ replace() {
 touched() {
     changed=yes
     case $init:$1 in
-    systemd:/etc/systemd/* | systemd:/etc/fstab) after systemctl daemon-reload; systemctl daemon-reload ;;
+    systemd:/etc/systemd/* | systemd:/etc/fstab) before_units systemctl daemon-reload; systemctl daemon-reload ;;
     systemd:/etc/containerd/config.toml) follow_containerd ;;
     esac
 }
@@ -61,7 +63,7 @@ install_file() {
     # Without its ACL, a file's group would get the rights of the mask. BusyBox cannot copy one.
     if [ -f "$1" ] && [ ! -L "$1" ]; then
         copied=xattr
-        [ "$(stat -c %u:%g:%a "$1")" != "$(stat -c %u:%g:%a "$staged")" ] || copied=mode,xattr
+        [ "$(stat -c %a "$1")" != "$(stat -c %a "$staged")" ] || copied=mode,xattr
         cp --attributes-only --preserve=$copied "$1" "$staged" 2> /dev/null || :
     fi
     if [ -n "${5-}" ]; then

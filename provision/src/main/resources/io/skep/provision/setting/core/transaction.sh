@@ -22,8 +22,12 @@ quoted() {
     done
     printf '%s #\n' "$line"
 }
-# A revert runs the commands of `undo` backward, and then those of `after`. Those of `tidy` run however the change ends.
-undo() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/undo"; }
+# A revert runs the commands of `undo` backward, and then those of `before_units` and `after`.
+# Those of `tidy` run however the change ends.
+undo() { [ -n "${reverting-}" ] || { quoted "$@" >> "$trial/undo"; harden "$trial/undo"; }; }
+# What a boot needs to end a trial must outlast a power cut.
+harden() { [ ! -e "$trial/armed" ] || sync "$@"; }
+before_units() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/before-units"; }
 after() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/after"; }
 tidy() { [ -n "${reverting-}" ] || quoted "$@" >> "$trial/tidy"; }
 attempt() { "$@" || :; }
@@ -46,11 +50,15 @@ settle() {
     if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; elif [ -e "$trial" ]; then finish; fi
 }
 
-# change SUBJECT: runs the function `actions`.
+revise() { echo "$(date +%s)-$$" > "$run/revision"; }
+
+# change SUBJECT REVISION: runs the function `actions`, unless another change has come since skep read that revision.
 change() {
     trap : HUP PIPE
     changed='' saved=0
     settle > /dev/null
+    [ "$(cat "$run/revision" 2> /dev/null)" = "$2" ] || { say outdated; return 1; }
+    revise
     # shellcheck disable=SC2016
     if ! { mkdir "$trial" && printf '%s\n' "$1" > "$trial/subject" && printf '%s\n' "$library" '"$@"' > "$trial/revert"; }; then
         rm -rf "$trial"
@@ -88,11 +96,14 @@ backward() { [ ! -e "$trial/$1" ] || sed '1!G;h;$!d' "$trial/$1"; }
 
 # The records return only if the host has, because they are all that can still restore it otherwise.
 revert() {
+    revise
     play "$(backward tidy)" > /dev/null
     play "$(backward undo)"
     whole=$?
     [ $whole != 0 ] || { play "$(backward records)"; whole=$?; }
-    play "$(cat "$trial/after" 2> /dev/null)"
+    # After a power cut, the boot reverts again, and must find only the units left to do.
+    if [ $whole = 0 ]; then sync "$store"; rm -f "$trial/undo" "$trial/records"; sync "$trial"; fi
+    play "$(sort -u "$trial/before-units" 2> /dev/null; cat "$trial/after" 2> /dev/null)"
     working=$?
     if [ $whole != 0 ]; then
         kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
@@ -128,6 +139,7 @@ guard() {
         setsid sh "$trial/revert" watch_trial "$token" "$1" < /dev/null > /dev/null 2>&1 & ;;
     esac
     echo "$token" > "$trial/armed"
+    for each in "$trial/revert" "$trial/armed" $boot_hooks; do [ ! -e "$each" ] || sync "$each"; done
 }
 
 # watch_trial TOKEN SECONDS
@@ -145,9 +157,10 @@ keep_note() {
     saved=$((saved + 1))
     if exists "$store/$1"; then
         cp -al "$store/$1" "$trial/$saved"
-        quoted mv "$trial/$saved" "$store/$1" >> "$trial/records"
+        quoted cp -al "$trial/$saved" "$store/$1" >> "$trial/records"
     fi
     quoted rm -rf "$store/$1" >> "$trial/records"
+    harden "$trial/records"
 }
 open_record() {
     keep_note "$1"

@@ -6,7 +6,7 @@ stage_download() {
     stage "$1"
     echo "fetching $2"
     if has curl; then
-        curl -fsSL --retry 3 --connect-timeout 30 --speed-limit 1 --speed-time 120 -o "$staged" "$2"
+        curl -gfsSL --retry 3 --connect-timeout 30 --speed-limit 1 --speed-time 120 -o "$staged" "$2"
     else
         wget -q -T 120 -O "$staged" "$2"
     fi || die "cannot fetch $2"

@@ -8,6 +8,7 @@ say_mount() {
     # A share whose server is down would not answer.
     case $line in '' | *' tmpfs '* | *' ramfs '*)
         say_file "$1"
+        say_of real "$1" "$(readlink -m "$1" 2> /dev/null || echo "$1")"
         if [ -d "$1" ] && [ -n "$(find "$1/." -mindepth 1 -maxdepth 1 | head -n 1)" ]; then say_of filled "$1"; fi ;;
     esac
     if covers_containerd "$1"; then say_of holds_containerd "$1"; fi
@@ -23,7 +24,13 @@ say_disk() {
     case $1 in *=*) disk=$(findfs "$1" 2> /dev/null || :) ;; *) disk=$(readlink -f "$1" || :) ;; esac
     if [ -b "$disk" ]; then say_of block "$1"; elif [ ! -f "$disk" ]; then return 0; fi
     say_of disk "$1" "$disk"
-    say_of signature "$1" "$(signature "$disk")"
+    found=$(signature "$disk")
+    say_of signature "$1" "$found"
+    case $found in *' UUID="'*)
+        found=${found#* UUID=\"}
+        found=$(findfs "UUID=${found%%\"*}" 2> /dev/null || :)
+        [ -z "$found" ] || say_of by_uuid "$1" "$(readlink -f "$found")" ;;
+    esac
     if is_blank "$disk"; then say_of blank "$1"; fi
 }
 
@@ -50,12 +57,13 @@ note_entry() {
 
 # attach PATH [OPTIONS]
 attach() {
+    undo ensure_detached "$1"
     timeout 120 mount ${2:+-o} ${2:+"$2"} "$1" || die "cannot mount $1"
     # With nofail, mount succeeds without its device.
     is_mount_point "$1" || die "nothing was mounted at $1"
-    undo umount "$1"
     changed=yes
 }
+ensure_detached() { if is_mount_point "$(readlink -f "$1")"; then umount "$1"; fi; }
 detach() {
     umount "$1" || die "cannot unmount $1; stop what uses it"
     after attach "$1"
@@ -66,4 +74,9 @@ remount() {
     mount -o "remount,$4" "$2" "$1" || die "cannot mount $1 with the options $4"
     undo mount -o "remount,$3" "$2" "$1"
     changed=yes
+}
+# check_options ESCAPED-PATH OPTIONS: a remount does not reset a file system's own options.
+check_options() {
+    found=$(POINT=$1 awk '$2 == ENVIRON["POINT"] { options = $4 } END { print options }' /proc/mounts)
+    [ "$found" = "$2" ] || echo "warning: $1 has the options $found until it is mounted again; it had $2"
 }

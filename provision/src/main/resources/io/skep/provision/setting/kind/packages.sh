@@ -40,10 +40,11 @@ say_virtual() {
     [ $# = 0 ] || say_each virtual "$(virtual_names "$@")"
 }
 
-# Prints the other packages that cannot stay without these.
+# Prints the other packages that would change if these went.
 dependents() {
     case $tool in
-    apt-get) apt-get -s remove "$@" | awk '$1 == "Remv" { sub(/:.*/, "", $2); print $2 }' | grep -vxF "$(printf '%s\n' "$@")" || : ;;
+    apt-get) apt-get -s remove "$@" | awk '{ sub(/:.*/, "", $2) } $1 == "Remv" { print $2 } $1 == "Inst" { print $2 " (installed in its place)" }' |
+        grep -vxF "$(printf '%s\n' "$@")" || : ;;
     apk) ;;
     pacman) pacman -Rp "$@" 2>&1 | sed -n 's/.* required by //p' ;;
     *) rpm -e --test $(rpm -q --whatprovides "$@") 2>&1 | sed -n 's/.* is needed by (installed) //p' | sort -u ;;
@@ -173,7 +174,7 @@ reinstall() {
 remove_packages() {
     prepare_tool
     found=$(dependents "$@")
-    [ -z "$found" ] || die "other packages need it: $(printf '%s ' $found)"
+    [ -z "$found" ] || die "that would change other packages: $(printf '%s ' $found)"
     case $tool in
     apt-get) apt remove "$@" ;;
     apk) apk --wait 600 del "$@" ;;

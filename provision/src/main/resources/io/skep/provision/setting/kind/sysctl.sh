@@ -21,9 +21,11 @@ keep_parameter() {
     save_note "$2"
 }
 
-# set_parameter FILE KEY VALUE
+# set_parameter FILE KEY VALUE [TWIN-FILE]: of twins, the one that is not 0 restores both.
 set_parameter() {
-    undo set_parameter "$1" "$2" "$(tr '\t' ' ' < "$1")"
+    file=$1
+    if [ -n "${4-}" ] && [ "$(cat "$1")" = 0 ]; then file=$4; fi
+    undo set_parameter "$file" "$2" "$(tr '\t' ' ' < "$file")"
     printf '%s\n' "$3" > "$1" || die "the kernel does not accept $3 for $2"
     changed=yes
 }

@@ -1,0 +1,43 @@
+package io.skep.provision.setting.kind;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares lists of mount options, as a block, fstab and the kernel write them. */
+final class MountOptions {
+
+    /** What systemd makes of {@code bg}. Otherwise it gives up on a server after 90 seconds, and the engine stays down. */
+    static final String PATIENCE = ",x-systemd.mount-timeout=infinity,retry=10000";
+
+    private MountOptions() {}
+
+    /** Returns the options without those that only concern the boot. */
+    static String effective(String options) {
+        String rest = Stream.of(options.replace(PATIENCE, "").split(",", -1))
+                .filter(option -> !option.matches("nofail|_netdev|defaults|"))
+                .collect(Collectors.joining(","));
+        return rest.isEmpty() ? "defaults" : rest;
+    }
+
+    static boolean isMountedWith(String mounted, String options) {
+        return options.equals("defaults")
+                || List.of(FstabEntry.field(mounted, 3).split(",", -1)).containsAll(List.of(options.split(",", -1)));
+    }
+
+    static boolean isBind(String options) {
+        return options.matches("(.*,)?r?bind(,.*)?");
+    }
+
+    /** A remount neither changes the owner and mode of a file system in memory, nor resets its size. */
+    static boolean differInFixed(String before, String after) {
+        return !ownership(before).equals(ownership(after)) || (before.contains("size=") && !after.contains("size="));
+    }
+
+    private static Set<String> ownership(String options) {
+        return Stream.of(options.split(",", -1))
+                .filter(option -> option.matches("(mode|uid|gid)=.*"))
+                .collect(Collectors.toSet());
+    }
+}
