@@ -151,7 +151,7 @@ public record ChangeSetting(
         } else if (!remove) {
             setting.deliver(context, address, target(), facts);
         }
-        Optional<Command> command = change.command(kind(), controls, markers, SettingTrial.length());
+        Optional<Command> command = change.command(kind(), markers, SettingTrial.length());
         return command.isEmpty() || carryOut(context, host, command.get());
     }
 

@@ -17,6 +17,7 @@ import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
 import io.skep.provision.ssh.auth.LoginRejectedException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,10 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
             """;
 
     private static final int SECONDS = 60;
+
+    /** A limit on new connections, such as that of ufw, lifts after half a minute without any. */
+    private static final int QUIET_SECONDS = 31;
+
     private static final int ALREADY_REVERTED = 3;
     private static final int PARTLY_REVERTED = 4;
 
@@ -63,6 +68,7 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
 
     /** The open connection proves nothing, because it has already logged in. */
     void confirm(Address target, NextStep advice) throws RemoteException, InterruptedException {
+        Instant start = context.now();
         for (int attempt = 1; ; attempt++) {
             try {
                 if (host.runOnNewConnection(end("finish")).isSuccess()) {
@@ -71,13 +77,14 @@ record SettingTrial(ApplyContext context, Connection host, String token, Setting
                 break;
             } catch (RemoteException failure) {
                 // sshd refuses connections while it restarts, but it penalizes an address for each rejected login.
-                if (attempt == 3 || failure instanceof LoginRejectedException) {
+                boolean isLate = context.now().isAfter(start.plusSeconds(SECONDS - QUIET_SECONDS - 10));
+                if (attempt > 3 || (attempt == 3 && isLate) || failure instanceof LoginRejectedException) {
                     throw new UserError(
                             target.label() + ": this change locks skep out (" + failure.getMessage() + "). " + revert(),
                             failure,
                             advice);
                 }
-                context.sleep(Duration.ofSeconds(attempt));
+                context.sleep(Duration.ofSeconds(attempt == 3 ? QUIET_SECONDS : attempt));
             }
         }
         throw new RemoteException(target.label() + ": the host undid the change before skep could confirm it", true);

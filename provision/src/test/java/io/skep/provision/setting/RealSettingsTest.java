@@ -347,7 +347,14 @@ class RealSettingsTest {
     void a_change_that_locks_skep_out_is_undone() throws Exception {
         try (SettingsOnHost host = new SettingsOnHost(LabHost.start("real", directory), directory)) {
             String sshd = "/etc/ssh/sshd_config.d/mine.conf";
-            host.exec("mv /etc/pam.d/sshd /srv/pam; ln -s /srv/pam /etc/pam.d/sshd");
+            host.exec("mv /etc/pam.d/sshd /srv/pam; ln -s /srv/pam /etc/pam.d/sshd; : > /srv/revoked");
+            host.apply(setting(
+                    "file",
+                    "keys",
+                    "path",
+                    "/etc/ssh/sshd_config.d/keys.conf",
+                    "content",
+                    "RevokedKeys /srv/revoked\n"));
             host.expectRefusal(setting("file", "a", "path", sshd, "content", "Nonsense yes\n"), "sshd rejects");
             for (Resource lockout : List.of(
                     setting("file", "a", "path", sshd, "content", "DenyUsers admin\n"),
@@ -363,6 +370,20 @@ class RealSettingsTest {
                             "account requisite pam_deny.so",
                             "before",
                             "common-account"),
+                    setting(
+                            "unit",
+                            "a",
+                            "name",
+                            "lockdown",
+                            "content",
+                            "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=touch /run/nologin\nExecStop=rm /run/nologin\n"),
+                    setting(
+                            "file",
+                            "a",
+                            "path",
+                            "/srv/revoked",
+                            "content",
+                            host.exec("cat ~admin/.ssh/authorized_keys")),
                     setting("directory", "a", "path", "/home/admin", "mode", "0777"))) {
                 host.expectRefusal(lockout, "locks skep out");
                 host.reconnect();

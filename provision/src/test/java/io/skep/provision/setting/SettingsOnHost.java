@@ -27,7 +27,6 @@ import io.skep.provision.lab.LabHost;
 import io.skep.provision.setting.SettingReadings.Question;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingChange.Warning;
-import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.ssh.SshConnections;
@@ -93,11 +92,7 @@ public final class SettingsOnHost implements AutoCloseable {
     /** Returns the command that applies a setting to the host as it is now. */
     Command command(Resource setting) throws Exception {
         return decide(setting)
-                .command(
-                        SettingKinds.of(setting.address()).orElseThrow(),
-                        SettingControls.of(setting.spec()),
-                        List.of(),
-                        Duration.ofHours(1))
+                .command(SettingKinds.of(setting.address()).orElseThrow(), List.of(), Duration.ofHours(1))
                 .orElseThrow();
     }
 

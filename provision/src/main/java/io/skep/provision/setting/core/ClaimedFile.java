@@ -74,7 +74,7 @@ public record ClaimedFile(String record, String path) {
     /** Takes over the claim of another kind's record on the same path. Returns whether it had one. */
     public boolean inherit(SettingChange change, String from) {
         UndoRecord other = change.record(from);
-        if (!other.has(CLAIMED) || isClaimed(change) || !change.mayInherit(other)) {
+        if (!other.has(CLAIMED) || isClaimed(change) || !change.checkAlone(other)) {
             return false;
         }
         Stream.of(EARLIER, WRITTEN, SHARED, CLAIMED)

@@ -42,7 +42,10 @@ public final class LockoutGuard {
             Stream.concat(Stream.of("the network"), NETWORK_UNITS.stream()).toList());
 
     private final String login;
-    private final String home;
+
+    /** The login user's home, and the files that sshd's configuration names, as far as no token stands in them. */
+    private final List<String> loginPaths;
+
     private final Set<String> harmless = new HashSet<>();
     private boolean onTrial;
     private boolean checksBoot;
@@ -52,7 +55,13 @@ public final class LockoutGuard {
 
     LockoutGuard(SettingFacts facts, String login) {
         this.login = login;
-        home = new HostAccounts(facts).user(login).map(HostAccounts.User::home).orElse("/root");
+        String home =
+                new HostAccounts(facts).user(login).map(HostAccounts.User::home).orElse("/root");
+        loginPaths = Stream.concat(
+                        Stream.of(home),
+                        facts.all("login_file").stream()
+                                .map(path -> path.replace("%u", login).replaceFirst("/[^/]*%.*", "")))
+                .toList();
     }
 
     public static boolean isAccessUnit(String unit) {
@@ -86,8 +95,8 @@ public final class LockoutGuard {
             return;
         }
         onTrial |= LOGIN_PATH.matcher(path).matches()
-                || (path + "/").startsWith(home + "/")
-                || home.startsWith(path + "/");
+                || loginPaths.stream()
+                        .anyMatch(other -> (path + "/").startsWith(other + "/") || other.startsWith(path + "/"));
         if (path.matches("/etc/(systemd/system|rc.\\.d|runlevels)/.*") && isAccessUnit(path)) {
             onTrial = true;
             checksBoot = true;

@@ -2,6 +2,7 @@ package io.skep.provision.setting.core;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ public final class SettingChange {
 
     private final Address address;
     private final Setting setting;
+    private final SettingControls controls;
     private final SettingFacts facts;
     private final SettingIntent intent;
     private final LockoutGuard guard;
@@ -38,9 +40,11 @@ public final class SettingChange {
     private boolean loses;
     private boolean acts;
 
-    private SettingChange(Address address, Setting setting, SettingFacts facts, SettingIntent intent) {
+    private SettingChange(
+            Address address, Setting setting, SettingControls controls, SettingFacts facts, SettingIntent intent) {
         this.address = address;
         this.setting = facts.isSimulated() ? setting.simulated() : setting;
+        this.controls = controls;
         this.facts = facts;
         this.intent = intent;
         this.guard = new LockoutGuard(facts, intent.login());
@@ -48,8 +52,8 @@ public final class SettingChange {
 
     public static SettingChange decide(
             SettingKind kind, Address address, Entries spec, boolean remove, SettingFacts facts, SettingIntent intent) {
-        SettingChange change = new SettingChange(address, kind.read(address, spec), facts, intent);
         SettingControls controls = SettingControls.of(spec);
+        SettingChange change = new SettingChange(address, kind.read(address, spec), controls, facts, intent);
         intent.dropped().forEach(claim -> change.giveUp(kind, claim));
         if (!remove) {
             change.setting.claims().forEach(claim -> change.own(kind, claim));
@@ -64,6 +68,11 @@ public final class SettingChange {
             change.setting.remove(change);
         }
         if (change.acts) {
+            controls.notified().stream()
+                    .filter(unit -> controls.restart().stream()
+                            .map(SettingControls::unit)
+                            .anyMatch(unit::equals))
+                    .forEach(unit -> change.interrupts(unit, "restart"));
             change.guard.notifies(controls.notified()).ifPresent(change.warnings::add);
         }
         return change;
@@ -117,10 +126,10 @@ public final class SettingChange {
                         + UndoRecord.forgetCommand(lineage));
     }
 
-    /** Returns whether a record of another kind is this topology's alone, and warns if not. */
-    boolean mayInherit(UndoRecord record) {
+    /** Returns whether the record of a related setting is no other topology's, and warns if it is. */
+    public boolean checkAlone(UndoRecord record) {
         SortedMap<String, String> others = record.others(intent.owner(), false);
-        others.forEach((lineage, other) -> warnOfOwner(other + " manages the same file.", lineage));
+        others.forEach((lineage, other) -> warnOfOwner(other + " manages the same thing in another way.", lineage));
         return others.isEmpty();
     }
 
@@ -222,6 +231,25 @@ public final class SettingChange {
         }
     }
 
+    /** Warns of the units that systemd stops or restarts along with one, and returns them. */
+    public List<String> interrupts(String unit, String verb) {
+        List<String> followers = facts.all("follower", unit);
+        followers.forEach(guard::controls);
+        if (followers.stream().anyMatch(SettingControls::isEngineUnit) && !controls.interruptsEngine()) {
+            warn(
+                    "Change interrupts the engine without a drain",
+                    "systemd passes the " + verb + " of " + unit
+                            + " on to Docker Engine, which ends the node's tasks, although the plan's impact does not say so.",
+                    "Add restart = [\"docker.service\"] to the block, which drains the node first.");
+        } else if (!followers.isEmpty()) {
+            warn(
+                    "Change interrupts other units",
+                    "systemd passes the " + verb + " of " + unit + " on to " + Wording.list(followers, 8) + ".",
+                    "They require it, or are part of it.");
+        }
+        return followers;
+    }
+
     public void requireProgram(String name) {
         if (!facts.has("program", name)) {
             missing("program " + name);
@@ -276,7 +304,7 @@ public final class SettingChange {
      *
      * @param markers what a change leaves for a later step to do
      */
-    public Optional<Command> command(SettingKind kind, SettingControls controls, List<String> markers, Duration trial) {
+    public Optional<Command> command(SettingKind kind, List<String> markers, Duration trial) {
         if (actions.calls().isEmpty()) {
             return Optional.empty();
         }

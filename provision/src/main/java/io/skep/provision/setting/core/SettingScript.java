@@ -43,6 +43,10 @@ public final class SettingScript {
             SettingScript script = new SettingScript();
             script.run("say_host", id(address, settings.getFirst()));
             script.account(intent.login());
+            if (intent.phase() == SettingIntent.Phase.APPLY
+                    && settings.getFirst().path().isPresent()) {
+                script.run("say_login_files", intent.login());
+            }
             controls.notified().forEach(script::unit);
             for (Setting setting : settings) {
                 Stream.concat(setting.claims().stream(), intent.dropped().stream())

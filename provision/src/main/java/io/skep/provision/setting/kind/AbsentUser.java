@@ -30,7 +30,7 @@ record AbsentUser(Optional<String> name) implements Setting {
 
     @Override
     public String record(String claim) {
-        return "user/" + SettingScript.digest(claim) + ".absent";
+        return UserSetting.recordOf(claim) + ".absent";
     }
 
     @Override
@@ -47,7 +47,7 @@ record AbsentUser(Optional<String> name) implements Setting {
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        script.account(user()).run("say_accounts");
+        script.account(user()).run("say_accounts").record(UserSetting.recordOf(user()));
     }
 
     @Override
@@ -63,6 +63,7 @@ record AbsentUser(Optional<String> name) implements Setting {
         HostAccounts accounts = new HostAccounts(change.facts());
         UndoRecord record = change.record();
         record.open();
+        change.checkAlone(change.record(UserSetting.recordOf(user())));
         accounts.user(user()).ifPresent(account -> {
             if (user().equals(change.intent().login())) {
                 change.refuse("skep logs in as " + user() + ". Give the host another user, and apply that first");

@@ -279,6 +279,7 @@ record LineSetting(
                     "If that is not meant, correct the link.");
             remove(change);
         }
+        change.checkAlone(change.record(ClaimedFile.at(text.given()).record()));
         record.notePlace(text.given(), text.path());
         List<Integer> selected = new ArrayList<>(selected(text, record));
         if (!text.requireEditable(change) || (change.keeps(CONTENT) && !absent && !selected.isEmpty())) {

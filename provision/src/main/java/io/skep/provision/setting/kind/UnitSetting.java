@@ -76,6 +76,7 @@ public record UnitSetting(
     private static final String MASK = "/dev/null";
     private static final String EXISTED = "existed";
     private static final String CREATED = "created";
+    private static final String FOLLOWERS = "followers";
     private static final String UNMASKED = "unmasked";
 
     public static Entries turnOff(Entries spec) {
@@ -212,7 +213,10 @@ public record UnitSetting(
         UndoRecord record = change.record();
         record.open();
         if (!record.has(EXISTED) && !isCreated(record) && state.loaded()) {
-            record.put(EXISTED, String.valueOf(state.boots()), String.valueOf(state.active()));
+            record.put(
+                    EXISTED,
+                    String.valueOf(state.boots() || change.facts().has("wanted", unit())),
+                    String.valueOf(state.active()));
         } else if (!record.has(EXISTED) && hasContent()) {
             record.put(CREATED);
         }
@@ -226,6 +230,8 @@ public record UnitSetting(
         }
         boolean rewritten = write(change, state, file);
         if (rewritten && runs && state.active()) {
+            change.interrupts(unit(), "restart");
+            change.guard().controls(unit());
             change.run("if_changed", "refresh_unit", "restart", unit());
         }
         set(change, state, boots, runs, rewritten);
@@ -296,9 +302,13 @@ public record UnitSetting(
 
     private void set(SettingChange change, SettingFacts.Unit state, boolean boots, boolean runs, boolean rewritten) {
         if (rewritten || (!state.fixed() && boots != state.boots()) || (!state.brief() && runs != state.active())) {
-            // Any of the host's own units may be one that a login needs.
-            if (state.active() && !runs && !isCreated(change.record())) {
+            // Any unit may be a firewall, and any of the host's own may be one that a login needs.
+            if (runs ? rewritten || !state.active() : state.active() && !isCreated(change.record())) {
                 change.guard().requireTrial();
+            }
+            if (state.active() && !runs) {
+                change.interrupts(unit(), "stop")
+                        .forEach(follower -> change.record().add(FOLLOWERS, follower));
             }
             change.guard().controls(unit());
             change.run("set_unit", unit(), boots, runs);
@@ -318,14 +328,21 @@ public record UnitSetting(
             set(change, state, boots && state.boots(), runs && state.active(), false);
             boolean rewritten = file.release(change, bytes());
             if (rewritten) {
+                if (runs && state.active()) {
+                    change.interrupts(unit(), "restart");
+                }
                 change.guard().controls(unit());
                 change.run("if_changed", "refresh_unit", "restart", unit());
                 change.run("restore_unit", unit(), boots, runs);
             } else if (state.loaded() && !state.masked()) {
                 set(change, state, boots, runs, false);
             }
+            if (runs && !state.active()) {
+                change.record().lines(FOLLOWERS).forEach(follower -> change.run("start_follower", follower));
+            }
         } else {
             if (isCreated(change.record())) {
+                change.interrupts(unit(), "stop");
                 change.guard().controls(unit());
                 change.run("set_unit", unit(), false, false);
             }

@@ -110,7 +110,11 @@ record UserSetting(
 
     @Override
     public String record(String claim) {
-        return "user/" + SettingScript.digest(claim);
+        return recordOf(claim);
+    }
+
+    static String recordOf(String user) {
+        return "user/" + SettingScript.digest(user);
     }
 
     @Override

@@ -101,6 +101,14 @@ say_parent() {
 # Reports a directory that skep created.
 say_created() { if grep -qsxF -- "$1" "$store/directories"; then say_of created "$1"; fi; }
 
+# Reports the files that sshd reads for a login, as its configuration names them.
+say_login_files() {
+    say_each login_file "$(readlink -f "$(getent passwd "$1" | cut -d : -f 6)/.ssh/authorized_keys")"
+    has sshd || return 0
+    sshd -T 2> /dev/null | awk '$1 ~ /^(authorized(keys|principals)(file|command)|trustedusercakeys|revokedkeys|host(key|certificate)|forcecommand)$/ {
+        for (i = 2; i <= NF; i++) if ($i ~ /^\//) print "=login_file " $i }'
+}
+
 say_account() { say_each account "$(getent passwd "$1")"; }
 say_group() { say_each group "$(getent group "$1")"; }
 say_program() { if has "$1"; then say_of program "$1"; fi; }
@@ -134,6 +142,24 @@ say_unit() {
     unit_state "$1"
     say_of unit "$1" "$loaded $active $boots $masked $fixed $brief"
     if $runtime; then say_of runtime "$1"; fi
+    if $masked && [ -n "$(find /etc/systemd/system -path "*.wants/$1")" ]; then say_of wanted "$1"; fi
+    if $active; then for each in $(followers "$1"); do say_of follower "$1" "$each"; done; fi
+}
+# Prints the running units that stop or restart with a unit.
+followers() {
+    [ $init = systemd ] || return 0
+    next=$1 reached=$1
+    while [ -n "$next" ]; do
+        # shellcheck disable=SC2086
+        found=$(systemctl show -p RequiredBy -p BoundBy -p ConsistsOf -- $next | sed 's/^[A-Za-z]*=//' | tr ' ' '\n')
+        next=
+        for each in $found; do
+            if ! listed "$each" "$reached" && systemctl is-active --quiet -- "$each"; then
+                next=$next$each$nl reached=$reached$nl$each
+                printf '%s\n' "$each"
+            fi
+        done
+    done
 }
 
 unit_command() {

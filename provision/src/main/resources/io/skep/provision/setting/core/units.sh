@@ -28,9 +28,16 @@ set_unit() {
     esac
     case $brief:$active:$failed:$3 in
     false:false:*:true) undo set_unit "$1" '' false; control start "$1"; changed=yes ;;
-    false:true:*:false) after control start "$1"; control stop "$1"; changed=yes ;;
+    false:true:*:false) after control start "$1"
+        for each in $(followers "$1"); do after start_follower "$each"; done
+        control stop "$1"; changed=yes ;;
     false:false:true:false) attempt $(unit_command stop "$1") > /dev/null 2>&1; attempt systemctl reset-failed -- "$1" 2> /dev/null ;;
     esac
+}
+
+start_follower() {
+    unit_state "$1"
+    if $loaded && ! $masked; then set_unit "$1" '' true; fi
 }
 
 # systemd also deletes the link through which it found a unit from elsewhere.
