@@ -37,6 +37,7 @@ import io.skep.swarm.network.Networks;
 import io.skep.swarm.object.SwarmObjectType;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.schedule.AwaitScheduledRun;
+import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -137,7 +138,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmService service)
             throws RemoteException, InterruptedException {
         ServiceSpec spec = ServiceSpec.of(target.spec());
-        Entries values = ServiceDocument.read(
+        Entries document = ServiceDocument.read(
                 service.json(),
                 target.spec(),
                 Networks.referencesById(
@@ -146,6 +147,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                         spec.networkReferences(),
                         service.template().networkIds()),
                 ServiceReferences.contentReferencesById(context, spec));
+        Entries values = ForcedUpdates.withOwedRestart(document, target);
         // A job that failed under another tool is not run by surprise, and neither is a scheduled one.
         boolean failed = !ObjectOutputs.of(target.outputs()).imported()
                 && !service.labels().has(JobLabels.SCHEDULE)
@@ -239,8 +241,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         if (isScheduled(update.before())) {
             steps.add(new AwaitScheduledRun(address, Entries.NONE.with("wait", after.get("wait"))));
         }
-        steps.add(new UpdateService(
-                address, IgnoredFields.forUpdate(update, context), RemovedFields.of(update.differences())));
+        Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
+        steps.add(new UpdateService(address, spec, RemovedFields.of(update.differences())));
         if (!isScheduled(after)) {
             steps.add(new ConvergeService(
                     address,

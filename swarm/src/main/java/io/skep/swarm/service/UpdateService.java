@@ -70,6 +70,7 @@ public record UpdateService(
                     Entries fields = IgnoredFields.withKeptVariables(options.spec(), TaskTemplate.of(spec));
                     RemovedFields.removeFrom(spec, removed);
                     ServiceDocument.patch(spec, address, fields, references, context.ownership());
+                    ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
                     return forceIfStuck(new SwarmService(current), spec, blocked);
                 },
                 current -> failedJob || new SwarmService(current).hasFailedUpdate(),

@@ -49,6 +49,7 @@ import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.data.DeclaredVolumes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.manager.NodeIdentity;
+import io.skep.swarm.rules.ImageChecksBeforeRemovals;
 import io.skep.swarm.rules.ProviderResourcesAroundHosts;
 import io.skep.swarm.service.ServiceType;
 import java.nio.file.Path;
@@ -130,6 +131,7 @@ public record Components(
         rules.add(new ProviderOrder());
         rules.add(new ProviderResourcesAroundHosts());
         rules.add(new PreloadsBeforeServices());
+        rules.add(new ImageChecksBeforeRemovals());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

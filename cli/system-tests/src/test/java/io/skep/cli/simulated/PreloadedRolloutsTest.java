@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,96 @@ class PreloadedRolloutsTest extends PreloadFixture {
         fleet.edit("\"redis:8\"  mode = \"global\"", "\"redis:7\"");
         apply(fleet);
         assertThat(taskIds(fleet)).isNotEmpty().isEqualTo(tasks);
+    }
+
+    @Test
+    void no_service_is_removed_for_a_new_network_if_the_image_of_another_fails_its_check() throws Exception {
+        Fleet fleet = fleet("""
+                network "n" { subnet = "10.77.1.0/24" }
+                service "cache" { image = "redis:7"  networks = [network.n] }
+                service "peer" { image = "peer:1@%s"  networks = [network.n] }
+                """.formatted(DIGEST), "web:1");
+        fleet.world.engine("m").registry().stubImage("redis:7", DIGEST);
+        fleet.world.engine("m").registry().stubImage("redis:8", OTHER_DIGEST, "linux/s390x");
+        apply(fleet);
+        List<String> tasks = taskIds(fleet);
+        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
+        fleet.edit(ENGINE, PRELOADING);
+        fleet.edit("redis:7", "redis:8");
+        fleet.edit("subnet =", "attachable = true  subnet =");
+
+        RunResult result = fleet.run("apply", "-auto-approve");
+
+        assertThat(result.out())
+                .contains("service.peer must be replaced", "Check the new image of service cache: failed")
+                .doesNotContain("Remove service");
+        assertThat(taskIds(fleet)).hasSize(2).isEqualTo(tasks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"force_update = 1, 2", "replicas = 1, 1"})
+    void a_new_force_update_restarts_the_tasks_once_although_the_counter_has_that_number(String before, int counter)
+            throws Exception {
+        Fleet fleet = fleet("service \"web\" { image = \"web:1\"  " + before + " }\n", "web:1");
+        apply(fleet);
+        String id = fleet.swarm().objects("services").getFirst().path("ID").asString();
+        fleet.swarm()
+                .byHand(
+                        "services",
+                        id,
+                        service -> service.withObject("/Spec/TaskTemplate").put("ForceUpdate", counter));
+        fleet.edit(before, "force_update = " + counter);
+
+        assertThat(apply(fleet)).contains("rolling update: force_update");
+        assertThat(forceUpdate(fleet)).isEqualTo(counter + 1);
+
+        fleet.edit("force_update =", "replicas = 2  force_update =");
+        apply(fleet);
+        assertThat(forceUpdate(fleet)).isEqualTo(counter + 1);
+
+        fleet.edit("force_update = " + counter, "force_update = " + (counter + 1));
+        apply(fleet);
+        assertThat(forceUpdate(fleet)).isEqualTo(counter + 2);
+    }
+
+    private static long forceUpdate(Fleet fleet) {
+        return fleet.swarm()
+                .objects("services")
+                .getFirst()
+                .at("/Spec/TaskTemplate/ForceUpdate")
+                .asLong(0);
+    }
+
+    @Test
+    void a_targeted_rollout_names_the_engine_that_it_cannot_reach() throws Exception {
+        Fleet fleet = fleet(WEB + "service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        apply(fleet);
+        writeArchive("first.tar", "web:1", "b2");
+        fleet.edit("image =", "force_update = 1  image =");
+        fleet.world.cut("w-1", Duration.ofDays(1));
+
+        assertThat(fleet.runSuccessfully("plan", "-target=service.web"))
+                .contains("changes service.web, but cannot check or load the archives of engine.w[1],");
+        assertThat(fleet.runSuccessfully("plan", "-target=service.cache")).doesNotContain("archives are left out");
+    }
+
+    @Test
+    void a_rollout_that_starts_a_stopped_worker_advises_to_start_it_first() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        apply(fleet);
+        fleet.runSuccessfully("stop", "w-1", "-auto-approve");
+        writeArchive("first.tar", "web:1", "b2");
+        assertThat(plan(fleet)).doesNotContain("archives are left out");
+
+        fleet.edit("image =", "force_update = 1  image =");
+        assertThat(plan(fleet)).contains("cannot check or load the archives of engine.w[1],", "skep start HOST");
+
+        fleet.runSuccessfully("start", "w-1", "-auto-approve");
+        assertThat(apply(fleet))
+                .containsSubsequence("Load image archives on w-1: done", "Update service web")
+                .doesNotContain("archives are left out");
     }
 
     @Test

@@ -171,7 +171,10 @@ public final class PlanOperation {
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()))
                 .refresh(moved, desired, topology.name(), directives, options.refresh());
-        return options.isPartial() && options.mode() == PlanOptions.Mode.NORMAL
+        boolean mayOmitLoads = options.isPartial()
+                || refresh.observed().entrySet().stream()
+                        .anyMatch(found -> UnreachableArchives.isUnreachableEngine(found.getKey(), found.getValue()));
+        return mayOmitLoads && options.mode() == PlanOptions.Mode.NORMAL
                 ? withPreloadedServices(refresh, topology, moved)
                 : refresh;
     }

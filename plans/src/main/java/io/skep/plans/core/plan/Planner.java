@@ -162,6 +162,8 @@ public final class Planner {
         SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
         DefaultPlanContext context = new DefaultPlanContext(
                 inputs, changePlanner.specs(), selectedChanges, surveys, changePlanner.decisions());
+        UnreachableArchives.warning(inputs, selectedChanges, PreloadedServices.among(surveys))
+                .ifPresent(diagnostics::add);
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The services whose image a node may preload. They depend only on the managers' engines, so a partial plan has to be told that
- * they need the archives on the other nodes too.
+ * they need the archives on the other nodes too. So does a plan that cannot reach an engine.
  */
 record PreloadedServices(Set<Address> addresses) {
 

@@ -1,0 +1,70 @@
+package io.skep.plans.core.plan;
+
+import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Warns of a rollout of a preloaded image while skep cannot see, and so does not load, the archives of a node. */
+final class UnreachableArchives {
+    private static final int MAX_LISTED = 5;
+
+    private UnreachableArchives() {}
+
+    static boolean isUnreachableEngine(Address address, Observed observed) {
+        return address.is(Kinds.ENGINE) && observed instanceof Observed.Unreachable;
+    }
+
+    /**
+     * Returns the warning, if the plan needs it.
+     *
+     * @param changes the changes that the plan covers
+     * @param preloaded the services whose image a node may preload
+     */
+    static Optional<Diagnostic> warning(PlanInputs inputs, Map<Address, Change> changes, Set<Address> preloaded) {
+        List<Address> services = preloaded.stream()
+                .filter(service -> isChanged(changes, service))
+                .sorted()
+                .toList();
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Address> engines = inputs.desired().keySet().stream()
+                .filter(engine -> engine.is(Kinds.ENGINE)
+                        && isUnreachableEngine(engine, inputs.observed(engine))
+                        && inputs.stored(engine.node()).isPresent()
+                        && hasArchives(inputs.latestSpec(engine))
+                        && !isChanged(changes, engine))
+                .toList();
+        if (engines.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                        "Image archives are left out",
+                        "This plan changes " + Wording.list(services, MAX_LISTED)
+                                + ", but cannot check or load the archives of " + Wording.list(engines, MAX_LISTED)
+                                + ", which skep cannot reach. If an archive is new, tasks there may fail to start,"
+                                + " or keep an old image even after a later load.")
+                .withHint(
+                        "First start a stopped host with `skep start HOST`, or fix the connection. Then plan again."));
+    }
+
+    private static boolean isChanged(Map<Address, Change> changes, Address address) {
+        return changes.containsKey(address) && !(changes.get(address) instanceof Change.NoOp);
+    }
+
+    private static boolean hasArchives(Entries engine) {
+        Value preload = Values.revealed(engine.get("preload"));
+        return !(preload instanceof Value.Nothing) && !preload.equals(Values.texts(List.of()));
+    }
+}

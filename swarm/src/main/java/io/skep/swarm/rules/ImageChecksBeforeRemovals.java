@@ -1,0 +1,34 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.swarm.service.CheckServiceImage;
+import io.skep.swarm.service.RemoveService;
+import java.util.List;
+
+/**
+ * Checks the new images of all replaced services before any of them is removed. A service that fails its check stays, and holds
+ * on to a network that is being replaced, so another service of that network could not be created again.
+ *
+ * <p>Runs after the other rules, and gives way to their order.
+ */
+public final class ImageChecksBeforeRemovals implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        List<Node> removals = graph.steps().stream()
+                .filter(node -> node.step() instanceof RemoveService remove
+                        && context.change(remove.address()) instanceof Change.Replace)
+                .toList();
+        for (Node node : graph.steps()) {
+            if (node.step() instanceof CheckServiceImage) {
+                graph.orderAllAfter(removals, node);
+            }
+        }
+        return List.of();
+    }
+}
