@@ -1,5 +1,5 @@
 #!/bin/sh
-# Leaves a host as release 0.3.0 did after it applied two files, a directory, a user, a kernel parameter and a unit.
+# Leaves a host as release 0.3.0 did after it applied two files, a directory, a user, a kernel parameter, a unit and a mount.
 set -eu
 umask 022
 record() {
@@ -40,3 +40,12 @@ record unit older.service
 : > "$record/claimed"
 printf '[Service]\nExecStart=/bin/sleep 777\n' > /etc/systemd/system/older.service
 systemctl start older
+
+mkdir /mnt/old
+printf 'tmpfs /mnt/old/ tmpfs size=2m 0 0\ntmpfs /mnt/old tmpfs size=4m,nofail 0 0\n' > /etc/fstab
+mount -t tmpfs tmpfs /mnt/old
+record mount /mnt/old
+touch "$record/fstab" "$record/existed"
+printf 'tmpfs /mnt/old tmpfs size=4m,nofail 0 0' > "$record/entry"
+mkdir -p /etc/systemd/system/docker.service.d
+printf '[Unit]\nRequiresMountsFor="/mnt/old"\n' > "/etc/systemd/system/docker.service.d/skep-mount-${record##*/}.conf"

@@ -150,6 +150,7 @@ class AccountsWithAPastTest {
                 setting("file", "a", "path", "/srv/old/over", "content", "skep\n"),
                 setting("file", "b", "path", "/srv/old/new/file", "content", "skep\n"),
                 setting("directory", "a", "path", "/srv/old", "mode", "0700"),
+                setting("mount", "a", "path", "/mnt/old", "device", "tmpfs", "type", "tmpfs", "options", "size=4m"),
                 user("older", "keys", List.of(KEY), "sudo", true, "groups", List.of("adm")),
                 setting("sysctl", "a", "values", Map.of("net.ipv4.tcp_syn_retries", "3")),
                 setting("unit", "a", "name", "older", "content", "[Service]\nExecStart=/bin/sleep 777\n"));
@@ -166,6 +167,7 @@ class AccountsWithAPastTest {
                         host.exec(
                                 "stat -c %a /srv/old; cat /srv/old/*; find /etc -name '*older*'; systemctl is-active older || :"))
                 .isEqualTo("755\noriginal\ninactive");
+        assertThat(host.exec("cat /etc/fstab")).isEqualTo("tmpfs /mnt/old/ tmpfs size=2m 0 0");
     }
 
     @Test

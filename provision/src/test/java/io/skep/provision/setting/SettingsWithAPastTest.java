@@ -297,6 +297,18 @@ class SettingsWithAPastTest {
     }
 
     @Test
+    void a_parameter_that_forwarding_resets_is_set_after_it() throws Exception {
+        String seen = "cd /proc/sys/net/ipv4; cat ip_forward conf/all/accept_redirects | xargs";
+        host.exec("cd /proc/sys/net/ipv4; echo 1 > ip_forward; echo 0 > conf/all/accept_redirects");
+        Resource hardened = setting(
+                "sysctl", "a", "values", Map.of("net.ipv4.ip_forward", "0", "net.ipv4.conf.all.accept_redirects", "0"));
+        host.apply(hardened);
+        assertThat(host.exec(seen)).isEqualTo("0 0");
+        host.remove(hardened);
+        assertThat(host.exec(seen)).isEqualTo("1 0");
+    }
+
+    @Test
     void a_mount_takes_the_place_of_its_line_whatever_its_spelling() throws Exception {
         String fstab = "tmpfs\t/scratch/\ttmpfs size=8m 0 0\n# last";
         host.exec("mkdir /scratch; echo '" + fstab + "' > /etc/fstab; mount /scratch");

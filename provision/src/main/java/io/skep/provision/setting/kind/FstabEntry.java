@@ -20,12 +20,14 @@ record FstabEntry(HostText text, List<Integer> indexes) {
     static final String ENTRY = "entry";
     static final String EARLIER = "fstab";
 
-    static FstabEntry of(SettingFacts facts, int field, String path) {
+    /** A record of format 1 has not saved a line whose path ends with a slash, so that line stays the host's. */
+    static FstabEntry of(SettingFacts facts, int field, String path, String record) {
+        boolean isExact = facts.record(record).isFormatOne();
         HostText text = HostText.of(facts, PATH);
         return new FstabEntry(
                 text,
                 text.find(line -> !line.strip().startsWith("#")
-                        && DirectorySetting.withoutTrailingSlash(field(line, field))
+                        && (isExact ? field(line, field) : DirectorySetting.withoutTrailingSlash(field(line, field)))
                                 .equals(escape(path))));
     }
 

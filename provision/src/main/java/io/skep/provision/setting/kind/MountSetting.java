@@ -165,7 +165,7 @@ public record MountSetting(
     public boolean observe(SettingObservation seen) {
         SettingFacts facts = seen.facts();
         UndoRecord record = facts.record(record(point()));
-        FstabEntry fstab = FstabEntry.of(facts, 1, point());
+        FstabEntry fstab = FstabEntry.of(facts, 1, point(), record(point()));
         boolean mounted = facts.has("mounted", point());
         seen.setInEffect(mounted
                 && fstab.isRecorded(record)
@@ -249,7 +249,7 @@ public record MountSetting(
     public void apply(SettingChange change) {
         SettingFacts facts = change.facts();
         UndoRecord record = change.record();
-        FstabEntry fstab = FstabEntry.of(facts, 1, point());
+        FstabEntry fstab = FstabEntry.of(facts, 1, point(), record(point()));
         Optional<String> mounted = facts.first("mounted", point());
         Optional<String> line = fstab.last();
         boolean keepsDevice = line.isPresent() && change.keeps(DEVICE);
@@ -460,7 +460,7 @@ public record MountSetting(
             }
             mounted.ifPresent(_ -> change.run("detach", point()));
         }
-        FstabEntry.of(change.facts(), 1, point()).restore(change, record);
+        FstabEntry.of(change.facts(), 1, point(), record(point())).restore(change, record);
         change.closeWithDirectories(record, point());
     }
 

@@ -76,7 +76,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         Optional<HostFile> found = facts.file(file()).filter(HostFile::isRegular);
         found.ifPresent(swap -> seen.set("size", Values.number(swap.size())));
         seen.setInEffect(facts.has("swapping", file())
-                && FstabEntry.of(facts, 0, file()).isRecorded(facts.record(record(file()))));
+                && FstabEntry.of(facts, 0, file(), record(file())).isRecorded(facts.record(record(file()))));
         return found.isPresent();
     }
 
@@ -106,7 +106,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
         if (!fits || !swapping) {
             change.run("start_swap", file());
         }
-        FstabEntry fstab = FstabEntry.of(facts, 0, file());
+        FstabEntry fstab = FstabEntry.of(facts, 0, file(), record(file()));
         // A line that skep finds keeps its options, such as a priority.
         Optional<String> line = record.has(FstabEntry.ENTRY)
                 ? Optional.of(record.text(FstabEntry.ENTRY))
@@ -141,7 +141,7 @@ record SwapSetting(Optional<String> path, Optional<Long> size) implements Settin
     public void remove(SettingChange change) {
         UndoRecord record = change.record();
         boolean swapping = change.facts().has("swapping", file());
-        FstabEntry.of(change.facts(), 0, file()).restore(change, record);
+        FstabEntry.of(change.facts(), 0, file(), record(file())).restore(change, record);
         if (record.has(CREATED)
                 && change.facts()
                         .file(file())

@@ -21,6 +21,7 @@ import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.UndoRecord;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,9 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
             "net\\.ipv4\\.vs\\..*", "ip_vs",
             "net\\.sctp\\..*", "sctp",
             "sunrpc\\..*", "sunrpc");
+
+    /** Changing one of these resets other parameters, so they come first. */
+    private static final String FORWARDING = "net\\.(ipv4\\.ip_forward|ipv[46]\\.conf\\..*\\.forwarding)";
 
     /** The engine sets these when it starts, and its containers lose their network without them. */
     private static final String OF_ENGINE =
@@ -210,11 +214,26 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
     @Override
     public void apply(SettingChange change) {
-        values.forEach((key, value) -> set(change, new Parameter(key), spaced(value)));
+        List<Parameter> parameters = inOrder(claims());
+        parameters.forEach(parameter -> remember(change, parameter));
         remove(change);
+        boolean mayBeReset = change.dropped().stream().anyMatch(key -> key.matches(FORWARDING));
+        for (Parameter parameter : parameters) {
+            if (!parameter.isKept(change.intent())) {
+                mayBeReset |=
+                        set(change, parameter, mayBeReset) && parameter.key().matches(FORWARDING);
+            }
+        }
     }
 
-    private void set(SettingChange change, Parameter parameter, String value) {
+    private static List<Parameter> inOrder(List<String> keys) {
+        return keys.stream()
+                .sorted(Comparator.comparing(key -> !key.matches(FORWARDING)))
+                .map(Parameter::new)
+                .toList();
+    }
+
+    private void remember(SettingChange change, Parameter parameter) {
         SettingFacts facts = change.facts();
         UndoRecord record = change.record(record(parameter.key()));
         Optional<String> now = parameter.value(facts);
@@ -236,7 +255,23 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                     .twin()
                     .ifPresent(twin -> record.putOnHost(TWIN, "keep_parameter", twin.file(), record.path(TWIN)));
         }
-        if (!now.equals(Optional.of(value))) {
+    }
+
+    /** Returns whether the parameter is written. */
+    private boolean set(SettingChange change, Parameter parameter, boolean mayBeReset) {
+        SettingFacts facts = change.facts();
+        String value = spaced(values.getOrDefault(parameter.key(), ""));
+        boolean writes = mayBeReset || !parameter.value(facts).equals(Optional.of(value));
+        if (parameter.key().matches(OF_ENGINE)
+                && facts.has("engine")
+                && value.equals("0")
+                && parameter.value(facts).equals(Optional.of("1"))) {
+            change.warn(
+                    "Containers lose their network",
+                    "Docker Engine needs " + parameter.key() + " = 1, and sets it again when it starts.",
+                    "Leave that parameter out on hosts with an engine.");
+        }
+        if (writes) {
             write(change, "set_parameter", parameter, value);
             change.run("check_parameter", parameter.file(), parameter.key(), value);
         }
@@ -247,6 +282,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                 .loadable(facts)
                 .filter(_ -> facts.file(parameter.config("modules-load.d")).isEmpty())
                 .ifPresent(module -> configure(change, parameter.config("modules-load.d"), module));
+        return writes;
     }
 
     private static void configure(SettingChange change, String path, String line) {
@@ -267,8 +303,9 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
 
     @Override
     public void remove(SettingChange change) {
-        for (String key : change.dropped()) {
-            Parameter parameter = new Parameter(key);
+        boolean mayBeReset = change.dropped().stream().anyMatch(key -> key.matches(FORWARDING));
+        for (Parameter parameter : inOrder(change.dropped())) {
+            String key = parameter.key();
             UndoRecord record = change.record(record(key));
             Optional<String> now = parameter.value(change.facts());
             String earlier = spaced(record.text(EARLIER));
@@ -281,7 +318,7 @@ record SysctlSetting(SortedMap<String, String> values) implements Setting {
                 change.tell("the earlier values are restored");
                 if (earlier.equals("0") && record.has(TWIN)) {
                     write(change, "restore_parameter", parameter.twin().orElseThrow(), spaced(record.text(TWIN)));
-                } else if (!now.get().equals(earlier)) {
+                } else if (mayBeReset || !now.get().equals(earlier)) {
                     write(change, "restore_parameter", parameter, earlier);
                 }
             }

@@ -23,6 +23,7 @@ keep_parameter() {
 
 # set_parameter FILE KEY VALUE [TWIN-FILE]: of twins, the one that is not 0 restores both.
 set_parameter() {
+    [ "$(tr '\t' ' ' < "$1")" != "$3" ] || return 0
     file=$1
     if [ -n "${4-}" ] && [ "$(cat "$1")" = 0 ]; then file=$4; fi
     undo set_parameter "$file" "$2" "$(tr '\t' ' ' < "$file")"
@@ -33,5 +34,6 @@ check_parameter() { [ "$(tr '\t' ' ' < "$1")" = "$3" ] || die "the kernel report
 
 # Some parameters can only be raised, or turned on.
 restore_parameter() {
+    [ "$(tr '\t' ' ' < "$1")" != "$3" ] || return 0
     if (set_parameter "$@") > /dev/null 2>&1; then changed=yes; else echo "warning: the kernel does not take $2 back to $3, so it stays until the next boot"; fi
 }
