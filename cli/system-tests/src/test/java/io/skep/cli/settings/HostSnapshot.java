@@ -60,6 +60,8 @@ record HostSnapshot(SortedMap<String, String> facts) {
             }
         }
         snapshot.facts.keySet().removeIf(fact -> IGNORED.matcher(subject(fact)).matches());
+        // An empty file has no line that would take the place of its digest.
+        snapshot.facts.keySet().removeIf(fact -> fact.matches("content .*/authorized_keys"));
         return snapshot;
     }
 
