@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * Checks the new images of all replaced services before any of them is removed. A service that fails its check stays, and holds
- * on to a network that is being replaced, so another service of that network could not be created again.
+ * on to a network that is being replaced, so another service of that network could not be created again. The checks wait
+ * for the nodes that join, which may be the only ones that can run an image.
  *
  * <p>Runs after the other rules, and gives way to their order.
  */
@@ -24,10 +25,12 @@ public final class ImageChecksBeforeRemovals implements OrderRule {
                 .filter(node -> node.step() instanceof RemoveService remove
                         && context.change(remove.address()) instanceof Change.Replace)
                 .toList();
-        for (Node node : graph.steps()) {
-            if (node.step() instanceof CheckServiceImage) {
-                graph.orderAllAfter(removals, node);
-            }
+        List<Node> checks = graph.steps().stream()
+                .filter(node -> node.step() instanceof CheckServiceImage)
+                .toList();
+        if (!checks.isEmpty()) {
+            checks.forEach(check -> graph.orderAllAfter(removals, check));
+            Ordering.additions(graph, _ -> true).forEach(addition -> graph.orderAllAfter(checks, addition.last()));
         }
         return List.of();
     }

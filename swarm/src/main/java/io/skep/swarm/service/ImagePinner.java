@@ -42,13 +42,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             return PinnedSpec.NONE;
         }
         ImagePolicy policy = spec.resolveImage();
-        Optional<ImageName> priorImage = target.stored()
-                .map(stored -> ServiceSpec.of(stored).image())
-                .filter(text -> !text.isEmpty())
-                .map(ImageName::new);
-        boolean unchanged = priorImage
-                .filter(prior -> prior.equals(image) || prior.withoutDigest().equals(image))
-                .isPresent();
+        Optional<ImageName> priorImage =
+                target.stored().flatMap(ImagePinner::imageOf).map(stored -> priorImage(stored, image, observed));
+        boolean unchanged = priorImage.filter(prior -> isNamed(prior, image)).isPresent();
         boolean imported = priorImage.isEmpty() && observed instanceof Observed.Present;
         if (unchanged && policy != ImagePolicy.ALWAYS) {
             return priorImage
@@ -59,6 +55,30 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         boolean mayBePreloaded =
                 policy == ImagePolicy.CHANGED && context.preloadStatus(image.text()) != PreloadStatus.NOT_PRELOADED;
         return policy == ImagePolicy.NEVER || imported || mayBePreloaded ? PinnedSpec.NONE : resolve(image, observed);
+    }
+
+    /**
+     * The state has the image of an apply that failed, even if the service never got it. So the service's own image counts,
+     * unless the state has a digest for the desired one.
+     */
+    private static ImageName priorImage(ImageName stored, ImageName desiredImage, Observed observed) {
+        if (stored.hasDigest() && isNamed(stored, desiredImage)) {
+            return stored;
+        }
+        Optional<ImageName> running =
+                observed instanceof Observed.Present(Entries values, var _) ? imageOf(values) : Optional.empty();
+        return running.filter(image -> isNamed(image, desiredImage) != isNamed(stored, desiredImage))
+                .orElse(stored);
+    }
+
+    private static Optional<ImageName> imageOf(Entries service) {
+        return Optional.of(ServiceSpec.of(service).image())
+                .filter(text -> !text.isEmpty())
+                .map(ImageName::new);
+    }
+
+    private static boolean isNamed(ImageName image, ImageName name) {
+        return image.equals(name) || image.withoutDigest().equals(name);
     }
 
     private static PinnedSpec pinTo(ImageName image) {

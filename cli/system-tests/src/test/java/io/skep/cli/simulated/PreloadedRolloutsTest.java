@@ -229,6 +229,60 @@ class PreloadedRolloutsTest extends PreloadFixture {
                 .doesNotContain("archives are left out");
     }
 
+    @ParameterizedTest
+    @CsvSource({"replicated", "global"})
+    void undoing_a_refused_image_keeps_the_digest_although_the_tag_has_moved(String mode) throws Exception {
+        Fleet fleet = fleet("service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        fleet.world.engine("m").registry().stubImage("redis:7", DIGEST);
+        fleet.world.engine("m").registry().stubImage("redis:8", OTHER_DIGEST, "linux/s390x");
+        apply(fleet);
+        List<String> tasks = taskIds(fleet);
+        fleet.world.engine("m").registry().stubImage("redis:7", OTHER_DIGEST);
+        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
+        fleet.edit(ENGINE, PRELOADING);
+        String refused = "\"redis:8\"  mode = \"" + mode + "\"";
+        fleet.edit("\"redis:7\"", refused);
+        assertThat(fleet.run("apply", "-auto-approve").exit()).isNotZero();
+        assertThat(fleet.run("plan").err()).contains("No node can run the image");
+
+        fleet.edit(refused, "\"redis:7\"");
+        apply(fleet);
+
+        assertThat(deployed(fleet)).containsExactly("redis:7@" + DIGEST);
+        assertThat(taskIds(fleet)).isNotEmpty().isEqualTo(tasks);
+    }
+
+    @Test
+    void an_image_is_checked_once_the_new_nodes_have_joined() throws Exception {
+        Fleet fleet = fleet("service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        apply(fleet);
+        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
+        fleet.edit(ENGINE, PRELOADING);
+        fleet.edit("count = 2", "count = 3");
+        fleet.edit("\"redis:7\"", "\"redis:8\"  mode = \"global\"");
+
+        String output = apply(fleet);
+
+        assertThat(output.substring(output.indexOf("Check the new image of service cache")))
+                .doesNotContain("node.w[2]:");
+        assertThat(output).contains("node.w[2]:");
+    }
+
+    @Test
+    void no_archive_is_loaded_if_a_later_one_is_missing() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        writeArchive("second.tar", "web:1", "b2");
+        fleet.edit(ENGINE, PRELOADING_FIRST.replace("]", ", \"second.tar\"]"));
+        apply(fleet);
+        Files.move(directory.resolve("second.tar"), directory.resolve("away.tar"));
+
+        RunResult result = fleet.run("apply", "-auto-approve");
+
+        assertThat(result.out() + result.err()).containsIgnoringWhitespaces("second.tar: the file does not exist");
+        Files.move(directory.resolve("away.tar"), directory.resolve("second.tar"));
+        assertThat(plan(fleet)).doesNotContain("preload =");
+    }
+
     @Test
     void the_last_of_two_archives_keeps_their_tag_and_the_plan_says_so_once() throws Exception {
         Fleet fleet = fleet(WEB, "web:1");

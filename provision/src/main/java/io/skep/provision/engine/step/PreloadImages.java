@@ -49,18 +49,30 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
         List<String> loaded = new ArrayList<>();
         List<String> archives = EngineSpec.of(context.resolve(spec)).preload();
         OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
+        // An archive may take a tag from a later one, which must then be there to take it back.
+        for (String archive : archives) {
+            try {
+                LocalFile.open(context.directory(), archive).close();
+            } catch (IOException e) {
+                throw cannotPreload(host, archive, e);
+            }
+        }
         for (String archive : archives) {
             try (LocalFile file = LocalFile.open(context.directory(), archive)) {
                 load(host, file, overridden.in(archive));
                 loaded.add(file.images().contentId());
             } catch (IOException e) {
-                throw new UserError(
-                        host.name() + ": cannot preload " + context.directory().resolve(archive) + ": "
-                                + e.getMessage(),
-                        e);
+                throw cannotPreload(host, archive, e);
             }
         }
         return Entries.NONE.with(EngineOutputs.LOADED_ARCHIVES, Values.texts(loaded));
+    }
+
+    private static UserError cannotPreload(EngineHost host, String archive, IOException cause) {
+        return new UserError(
+                host.name() + ": cannot preload " + host.context().directory().resolve(archive) + ": "
+                        + cause.getMessage(),
+                cause);
     }
 
     private static void load(EngineHost host, LocalFile file, Set<String> overridden)
