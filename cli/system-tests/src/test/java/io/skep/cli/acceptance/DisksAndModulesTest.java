@@ -107,5 +107,7 @@ class DisksAndModulesTest {
 
         assertThat(host.exec("cat /proc/sys/sunrpc/tcp_slot_table_entries")).containsExactly("77");
         example.skep().succeed("plan", "-detailed-exitcode");
+        assertThat(apply("")).contains("Apply complete");
+        host.exec("test ! -e /proc/sys/sunrpc");
     }
 }

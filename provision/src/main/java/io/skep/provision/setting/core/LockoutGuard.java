@@ -73,7 +73,8 @@ public final class LockoutGuard {
         return FAMILIES.stream()
                 .filter(family -> family.contains(unit))
                 .flatMap(family -> family.stream().skip(1))
-                .filter(other -> !other.equals(unit))
+                // Where both names exist, one is an alias.
+                .filter(other -> !other.replace("sshd", "ssh").equals(unit.replace("sshd", "ssh")))
                 .toList();
     }
 
