@@ -188,11 +188,11 @@ ready_promtool() {
 # What nearly every test on real hosts starts from.
 build_host_images() {
     bin/lab-image.sh trixie >/dev/null
+    bin/lab-image.sh bookworm >/dev/null
 }
 
 # prepare_area AREA: what only the tests of that area need.
 prepare_area() {
-    bin/lab-image.sh bookworm >/dev/null
     case $1 in
     backends | volumes) ready_s3_server ;;
     clouds) bin/cloud-init-image.sh >/dev/null ;;
