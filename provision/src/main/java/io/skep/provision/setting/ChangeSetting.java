@@ -187,7 +187,7 @@ public record ChangeSetting(
 
     private boolean carryOut(ApplyContext context, Connection host, Command command)
             throws RemoteException, InterruptedException {
-        // Each attempt decides anew, after any earlier one has ended, so it must not get that one's result.
+        // Each attempt decides again, after any earlier one has ended, so it must not get that one's result.
         SettingFacts said = answer(
                 kind().has(Trait.DETACHED)
                         ? host.runDetached(
