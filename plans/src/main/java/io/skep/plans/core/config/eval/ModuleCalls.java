@@ -164,8 +164,8 @@ final class ModuleCalls {
     private Map<String, VariableValue> arguments(Function<Expression, Scope> scope, Declarations declarations) {
         TreeMap<String, VariableValue> arguments = new TreeMap<>();
         block.body().attributes().stream()
-                .filter(attribute -> !META_ARGUMENTS.contains(attribute.name())
-                        && declarations.variables().containsKey(attribute.name()))
+                .filter(attribute ->
+                        !isMetaArgument(attribute) && declarations.variables().containsKey(attribute.name()))
                 .forEach(attribute -> arguments.put(
                         attribute.name(),
                         new VariableValue.ModuleArgument(attribute.expression(), scope.apply(attribute.expression()))));
@@ -194,7 +194,7 @@ final class ModuleCalls {
         boolean valid = true;
         Set<String> variables = declarations.variables().keySet();
         for (AttributeSyntax attribute : block.body().attributes()) {
-            if (!META_ARGUMENTS.contains(attribute.name())
+            if (!isMetaArgument(attribute)
                     && !attribute.name().equals(ModuleProviders.ARGUMENT)
                     && !variables.contains(attribute.name())) {
                 Diagnostic diagnostic = Diagnostic.error(
@@ -206,6 +206,10 @@ final class ModuleCalls {
             }
         }
         return valid;
+    }
+
+    private boolean isMetaArgument(AttributeSyntax attribute) {
+        return META_ARGUMENTS.contains(attribute.name()) || ModuleSources.selectsVersion(block, attribute);
     }
 
     private void rejectNestedBlocks() {

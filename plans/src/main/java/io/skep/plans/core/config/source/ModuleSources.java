@@ -79,6 +79,16 @@ public final class ModuleSources {
         }
     }
 
+    /** Returns whether an attribute is the version of a registry's module. For any other source, that name is a variable's. */
+    public static boolean selectsVersion(Block block, AttributeSyntax attribute) {
+        return attribute.name().equals("version")
+                && block.body()
+                        .attribute("source")
+                        .filter(source -> source.expression() instanceof Literal.Text(String text, var _)
+                                && RegistrySource.parse(text).isPresent())
+                        .isPresent();
+    }
+
     private String directory(String source, String caller) {
         if ((source.startsWith("./") || source.startsWith("../")) && source.indexOf('\0') < 0) {
             Matcher root = PACKAGE_ROOT.matcher(caller);
