@@ -1,5 +1,6 @@
 package io.skep.plans.provider;
 
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.state.State;
@@ -75,12 +76,13 @@ public final class InstalledProviders implements Providers {
         this.progress = progress;
     }
 
-    /** Returns the version of each provider that a state uses, by source address. */
+    /** Returns the version of each installed provider that a state uses, by source address. */
     public static SortedMap<String, String> versionsIn(State state) {
         SortedMap<String, String> versions = new TreeMap<>();
         state.resources().values().stream()
                 .filter(resource -> resource.address().kind().equals(Kinds.PROVIDER))
                 .map(resource -> ProviderSpec.of(resource.spec()))
+                .filter(spec -> !spec.source().equals(ProviderCatalog.BUILT_IN))
                 .forEach(spec -> versions.putIfAbsent(spec.source(), spec.version()));
         return versions;
     }
@@ -103,6 +105,9 @@ public final class InstalledProviders implements Providers {
     }
 
     private ProviderSchema select(String source, String constraint) {
+        if (source.equals(ProviderCatalog.BUILT_IN)) {
+            return BuiltInProvider.INSTANCE;
+        }
         lock.lock();
         try {
             Plugin plugin = plugins.get(source);
@@ -151,6 +156,9 @@ public final class InstalledProviders implements Providers {
 
     @Override
     public ProviderClient connect(String source, Value config) throws RemoteException, InterruptedException {
+        if (source.equals(ProviderCatalog.BUILT_IN)) {
+            return BuiltInProvider.INSTANCE;
+        }
         Instance instance = new Instance(source, config);
         lock.lockInterruptibly();
         try {

@@ -1,6 +1,7 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.object.ConfigValues;
@@ -64,7 +65,11 @@ public final class MockProviders implements Providers {
 
     @Override
     public ProviderClient connect(String source, Value config, Address subject) {
-        return new MockClient(subject);
+        // The built-in provider reaches nothing, and a made-up output would not be its input.
+        return source.equals(ProviderCatalog.BUILT_IN)
+                        && overrides.apply(subject).entries().isEmpty()
+                ? BuiltInProvider.INSTANCE
+                : new MockClient(subject);
     }
 
     /** The state that goes with mocks is thrown away. */

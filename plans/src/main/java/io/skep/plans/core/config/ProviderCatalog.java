@@ -4,6 +4,8 @@ import io.skep.plans.resource.Address;
 
 /** Gives the blocks of Terraform's providers their types. Both methods throw a {@link UserError} that says why they cannot. */
 public interface ProviderCatalog {
+    /** The source of {@code terraform_data}. It is part of skep, so it is neither installed nor locked. */
+    String BUILT_IN = "terraform.io/builtin/terraform";
 
     /** Returns the type of a {@code provider} block, for a version that matches the constraint. */
     BlockType configuration(String source, String constraint);

@@ -3,6 +3,7 @@ package io.skep.cli.command.workflow;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.source.ModuleLock;
 import io.skep.plans.core.format.PinPolicy;
@@ -16,9 +17,11 @@ import io.skep.plans.provider.install.ProviderSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -72,12 +75,13 @@ final class InitModules {
                 new ModuleInstaller(skep.directory(), environment, policy, progress).install(reader);
         if (lock.isPresent()) {
             ProviderInstaller installer = new ProviderInstaller(skep.directory(), environment, policy, progress);
-            installer.install(reader.requiredProviders());
-            Map<String, String> removed = providersOnlyInState(
-                    skep, installer, reader.requiredProviders().keySet());
+            SortedMap<String, List<String>> required = new TreeMap<>(reader.requiredProviders());
+            required.remove(ProviderCatalog.BUILT_IN);
+            installer.install(required);
+            Map<String, String> removed = providersOnlyInState(skep, installer, required.keySet());
             removed.forEach((source, version) -> installer.installForState(ProviderSource.parse(source), version));
             boolean modules = !lock.get().commits().isEmpty();
-            String summary = !reader.requiredProviders().isEmpty() || !removed.isEmpty()
+            String summary = !required.isEmpty() || !removed.isEmpty()
                     ? "The " + (modules ? "modules and " : "") + "providers are ready."
                     : modules
                             ? "The modules are ready."

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.blocks;
 
+import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -42,10 +43,8 @@ public final class ProviderDeclarations {
             "backend", "Configure the backend in skep { state { ... } }.",
             "cloud", "Configure the backend in skep { state { ... } }.",
             "encryption", "Configure encryption in skep { state { encryption { ... } } }.",
-            "provider_meta", "Remove the block. It only identifies the module to the provider.",
             "provisioner", "Use a hook block, or a host setting such as file or package.",
             "connection", "Use a hook block, or a host setting such as file or package.",
-            "terraform_data", "Use null_resource of the provider hashicorp/null.",
             "terraform_remote_state", "Pass the value as a variable.");
 
     /** A provider that a module needs. The constraint is empty if any version will do. */
@@ -75,8 +74,9 @@ public final class ProviderDeclarations {
     /** Returns what a provider's name, with or without an alias, stands for. As in Terraform, the default namespace is hashicorp. */
     public Requirement requirement(String provider, SourceRange usedAt) {
         String name = provider.split("\\.", 2)[0];
-        return requirements.getOrDefault(
-                name, new Requirement("hashicorp/" + name.toLowerCase(Locale.ROOT), "", usedAt));
+        String implied =
+                name.equals("terraform") ? ProviderCatalog.BUILT_IN : "hashicorp/" + name.toLowerCase(Locale.ROOT);
+        return requirements.getOrDefault(name, new Requirement(implied, "", usedAt));
     }
 
     /** Returns the name that the module has for a provider, if it declares one. */
@@ -140,7 +140,7 @@ public final class ProviderDeclarations {
                                 "Unexpected block",
                                 "Write " + inner.type() + " = { ... } with an equals sign.",
                                 inner.header()));
-            } else {
+            } else if (!nested.type().equals("provider_meta")) { // It only names the module in a user agent.
                 refuse(nested.type(), nested.header());
             }
         }
@@ -204,7 +204,7 @@ public final class ProviderDeclarations {
         block.body().blocks().stream()
                 .filter(ProviderDeclarations::isProvisioner)
                 .forEach(nested -> refuse(nested.type(), nested.header()));
-        if (type.startsWith("terraform_")) {
+        if (type.equals("terraform_remote_state")) {
             refuse(type, block.header());
         } else if (!data && !Kinds.isProviderResource(type)) {
             diagnostics.add(
