@@ -131,6 +131,21 @@ class GitModulesTest {
     }
 
     @Test
+    void a_ref_may_name_an_ancestor_and_a_repository_may_be_a_plain_path() throws Exception {
+        String blue = repository.commit("paint/color", "blue");
+        repository.git("tag", "--annotate", "--message=Second", "v2");
+
+        for (String ref :
+                List.of("main~1", "origin/main^", "HEAD~", "v2^1", "v1^{commit}", blue.substring(0, 8) + "~1")) {
+            deleteCache();
+            call("git::" + repository.directory() + "//paint?ref=" + ref);
+            assertInstalls("red");
+        }
+        call(repository.source() + "//paint?ref=main~9");
+        assertThat(fail("init")).contains("no tag, branch or commit \"main~9\"");
+    }
+
+    @Test
     void nested_modules_and_submodules_are_fetched_even_without_instances() throws Exception {
         GitRepository outer = GitRepository.create(root.resolve("outer"), "sha1");
         outer.git("submodule", "add", "../my modules.git", "vendor");

@@ -1,11 +1,8 @@
 package io.skep.plans.provider.install;
 
-import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.RegistryClient.Answer;
 import io.skep.plans.provider.install.RegistryClient.Link;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,20 +12,6 @@ import tools.jackson.databind.JsonNode;
 record NetworkMirror(RegistryClient client, Link base, ProviderSource source) implements PackageOrigin {
 
     static final String VARIABLE = "SKEP_PLUGIN_MIRROR";
-
-    static NetworkMirror at(String text, RegistryClient client, ProviderSource source) {
-        String invalid =
-                VARIABLE + " must be a URL without a user or a query, such as https://mirror.example.com/providers/.";
-        try {
-            URI url = new URI(text.endsWith("/") ? text : text + "/");
-            if (url.getHost() == null || url.getUserInfo() != null || url.getQuery() != null) {
-                throw new UserError(invalid);
-            }
-            return new NetworkMirror(client, new Link(url, url.getAuthority()), source);
-        } catch (URISyntaxException _) {
-            throw new UserError(invalid);
-        }
-    }
 
     @Override
     public List<ProviderVersion> versions() throws IOException {

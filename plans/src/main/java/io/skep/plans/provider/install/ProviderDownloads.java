@@ -3,6 +3,7 @@ package io.skep.plans.provider.install;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.PackageOrigin.Offer;
+import io.skep.plans.provider.install.RegistryClient.Link;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -113,12 +114,10 @@ final class ProviderDownloads {
         if (origin == null) {
             String mirror = environment.getOrDefault(NetworkMirror.VARIABLE, "").strip();
             String host = source.host();
-            URI server = host.equals(ProviderSource.DEFAULT_HOST)
-                    ? defaultRegistry
-                    : URI.create((RegistryClient.isLoopback(host) ? "http://" : "https://") + host);
+            URI server = host.equals(ProviderSource.DEFAULT_HOST) ? defaultRegistry : RegistryClient.serverOf(host);
             origin = mirror.isEmpty()
                     ? ProviderRegistry.discover(server, client, source, progress)
-                    : NetworkMirror.at(mirror, client, source);
+                    : new NetworkMirror(client, Link.ofMirror(NetworkMirror.VARIABLE, mirror), source);
             origins.put(source, origin);
         }
         return origin;

@@ -5,11 +5,9 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.install.ProviderDownloads.Obtained;
 import io.skep.plans.provider.install.ProviderLock.Pin;
-import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +23,6 @@ import java.util.function.Consumer;
  * the filesystem mirror, nor locked and cached.
  */
 public final class ProviderInstaller {
-
-    private static final RetryPolicy RETRIES =
-            RetryPolicy.ofAttempts(3, Duration.ofSeconds(1)).exponential();
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory;
     private final PinPolicy policy;
@@ -47,7 +41,7 @@ public final class ProviderInstaller {
                 new ProviderDownloads(
                         environment,
                         progress,
-                        new RegistryClient(environment, progress, RETRIES, TIMEOUT),
+                        new RegistryClient(environment, progress),
                         URI.create("https://" + ProviderSource.DEFAULT_HOST)));
     }
 

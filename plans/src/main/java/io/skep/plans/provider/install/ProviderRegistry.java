@@ -24,14 +24,11 @@ record ProviderRegistry(RegistryClient client, Link base, ProviderSource source,
     /** Finds the registry's API through Terraform's service discovery. */
     static ProviderRegistry discover(
             URI server, RegistryClient client, ProviderSource source, Consumer<String> progress) throws IOException {
-        Answer services = client.json(new Link(server.resolve("/.well-known/terraform.json"), source.host()))
-                .filter(answer -> answer.json().path("providers.v1").isString())
+        Link api = client.service(new Link(server.resolve("/"), source.host()), "providers.v1")
                 .orElseThrow(() -> new UserError(source.host() + " is not a provider registry: it does not offer the"
                         + " service providers.v1. Check the source of provider " + source + "."));
-        String api = services.json().path("providers.v1").asString().replaceFirst("/$", "");
-        Link base = services.link().follow(api + "/" + source.namespace() + "/" + source.type() + "/");
-        // As in Terraform, a host's token is for its API, wherever that is.
-        return new ProviderRegistry(client, base.withToken(source.host()), source, progress);
+        return new ProviderRegistry(
+                client, api.follow(source.namespace() + "/" + source.type() + "/"), source, progress);
     }
 
     /** Leaves out the versions that speak neither protocol 5 nor 6. */

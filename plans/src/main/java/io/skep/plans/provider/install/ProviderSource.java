@@ -18,10 +18,15 @@ public record ProviderSource(String host, String namespace, String type) {
     private static final String HOST = "[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[1-9]\\d{0,4})?";
 
     public ProviderSource {
-        host = host.toLowerCase(Locale.ROOT).replaceFirst(":443$", "");
-        host = host.equals(TERRAFORM_HOST) ? DEFAULT_HOST : host;
+        host = normalHost(host);
         namespace = namespace.toLowerCase(Locale.ROOT);
         type = type.toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a registry's host as skep names it. */
+    public static String normalHost(String host) {
+        String name = host.toLowerCase(Locale.ROOT).replaceFirst(":443$", "");
+        return name.equals(TERRAFORM_HOST) ? DEFAULT_HOST : name;
     }
 
     /**

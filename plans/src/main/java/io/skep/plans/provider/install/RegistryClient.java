@@ -14,6 +14,8 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -41,8 +43,23 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RegistryClient {
 
-    /** A URL, and the host whose {@code TF_TOKEN_} variable is sent with the request. That is empty for a public file. */
+    /** A URL, and the host whose token is sent with the request. That is empty for a public file. */
     record Link(URI url, String tokenHost) {
+        /** Returns the directory that an environment variable names, with the token of its own host. */
+        static Link ofMirror(String variable, String text) {
+            String invalid = variable
+                    + " must be a URL without a user or a query, such as https://mirror.example.com/terraform/.";
+            try {
+                URI url = new URI(text.endsWith("/") ? text : text + "/");
+                if (url.getHost() == null || url.getUserInfo() != null || url.getQuery() != null) {
+                    throw new UserError(invalid);
+                }
+                return new Link(url, url.getAuthority());
+            } catch (URISyntaxException _) {
+                throw new UserError(invalid);
+            }
+        }
+
         /** Returns the link that a document at this one refers to. It keeps the token only on the same server. */
         Link follow(String reference) {
             try {
@@ -65,31 +82,42 @@ final class RegistryClient {
     }
 
     /** A JSON response, with the link after redirects. */
-    record Answer(Link link, JsonNode json) {}
+    record Answer(Link link, JsonNode json, HttpHeaders headers) {}
 
     private interface BodyReader<T> {
-        T read(Link link, InputStream body, long size) throws IOException, InterruptedException;
+        T read(Link link, InputStream body, HttpHeaders headers) throws IOException, InterruptedException;
     }
 
+    private static final RetryPolicy RETRIES =
+            RetryPolicy.ofAttempts(3, Duration.ofSeconds(1)).exponential();
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REDIRECTS = 10;
     private static final int MAX_DOCUMENT_BYTES = 32 << 20;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final JdkHttpTransport transport = JdkHttpTransport.forCloud(Optional.empty());
-    private final Map<String, String> environment;
+    private final RegistryTokens tokens;
     private final Consumer<String> progress;
     private final RetryPolicy retries;
     private final Duration timeout;
 
+    RegistryClient(Map<String, String> environment, Consumer<String> progress) {
+        this(environment, progress, RETRIES, TIMEOUT);
+    }
+
     /** The timeout limits each wait for the server, and not a whole download. */
     RegistryClient(Map<String, String> environment, Consumer<String> progress, RetryPolicy retries, Duration timeout) {
-        this.environment = environment;
+        this.tokens = new RegistryTokens(environment, progress);
         this.progress = progress;
         this.retries = retries;
         this.timeout = timeout;
     }
 
-    static boolean isLoopback(String authority) {
+    static URI serverOf(String host) {
+        return URI.create((isLoopback(host) ? "http://" : "https://") + host + "/");
+    }
+
+    private static boolean isLoopback(String authority) {
         return authority.matches("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
     }
 
@@ -102,18 +130,28 @@ final class RegistryClient {
                     "Refusing to request " + link + ": that registry's terms allow only Terraform to use it.");
         }
         if (host.isEmpty() || !("https".equalsIgnoreCase(scheme) || ("http".equals(scheme) && isLoopback(host)))) {
-            throw new UserError(
-                    "Refusing to request " + link + ": providers need an https:// URL, except on loopback.");
+            throw new UserError("Refusing to request " + link
+                    + ": providers and modules need an https:// URL, except on loopback.");
         }
+    }
+
+    /** Returns the directory of an API that a server offers, through Terraform's service discovery. */
+    Optional<Link> service(Link server, String name) throws IOException {
+        return json(server.follow(".well-known/terraform.json"))
+                .filter(answer -> answer.json().path(name).isString())
+                .map(answer ->
+                        answer.link().follow(answer.json().path(name).asString().replaceFirst("/?$", "/")))
+                // As in Terraform, a host's token is for its API, wherever that is.
+                .map(api -> api.withToken(server.tokenHost()));
     }
 
     /** Returns a JSON document, or empty if the server has none. */
     Optional<Answer> json(Link link) throws IOException {
-        return get(link, (last, body, _) -> {
+        return get(link, (last, body, headers) -> {
             try {
-                return new Answer(last, JsonMapper.shared().readTree(document(last, body)));
+                return new Answer(last, JsonMapper.shared().readTree(document(last, body)), headers);
             } catch (JacksonException e) {
-                throw new UserError(last + " did not return JSON. Check that it is a provider registry or mirror.", e);
+                throw new UserError(last + " did not return JSON. Check that it is a registry or mirror.", e);
             }
         });
     }
@@ -125,7 +163,8 @@ final class RegistryClient {
 
     /** Streams a file to disk, and reports the progress of a large one. */
     Path download(Link link, Path target) throws IOException {
-        return get(link, (_, body, size) -> {
+        return get(link, (_, body, headers) -> {
+                    long size = headers.firstValueAsLong("Content-Length").orElse(0);
                     long step = Math.max(size > 0 ? size / 10 : 50 << 20, 5 << 20);
                     try (OutputStream file = Files.newOutputStream(target)) {
                         long received = 0;
@@ -203,7 +242,7 @@ final class RegistryClient {
             throws IOException, InterruptedException {
         check(link);
         HttpRequest.Builder request = HttpRequest.newBuilder(link.url()).timeout(TimeLimits.scale(timeout));
-        Optional<String> token = token(link.tokenHost());
+        Optional<String> token = link.tokenHost().isEmpty() ? Optional.empty() : tokens.of(link.tokenHost());
         token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
         HttpResponse<InputStream> response = transport.send(request.build(), BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
@@ -212,11 +251,8 @@ final class RegistryClient {
             if (REDIRECTS.contains(status) && location.isPresent() && redirectsLeft > 0) {
                 return attempt(link.follow(location.get()), reader, redirectsLeft - 1);
             }
-            if (status == 200) {
-                return Optional.of(reader.read(
-                        link,
-                        body,
-                        response.headers().firstValueAsLong("Content-Length").orElse(0)));
+            if (status == 200 || status == 204) {
+                return Optional.of(reader.read(link, body, response.headers()));
             }
             if (status == 404) {
                 return Optional.empty();
@@ -229,31 +265,8 @@ final class RegistryClient {
             throw (status == 401 || status == 403) && !link.tokenHost().isEmpty()
                     ? new UserError(
                             refusal + (token.isPresent() ? " It refused the token." : " No token was sent."),
-                            NextStep.manual("Set " + tokenVariable(link.tokenHost()) + " to a valid token."))
+                            NextStep.manual("Set " + RegistryTokens.variable(link.tokenHost()) + " to a valid token."))
                     : new UserError(refusal);
         }
-    }
-
-    private static String tokenVariable(String host) {
-        return "TF_TOKEN_" + host.replace("-", "__").replace('.', '_').replace(':', '_');
-    }
-
-    /** Terraform accepts a host's name in any case, with its dots and hyphens encoded or not. */
-    private Optional<String> token(String host) {
-        Optional<String> token = environment.entrySet().stream()
-                .filter(variable -> !host.isEmpty() && variable.getKey().startsWith("TF_TOKEN_"))
-                .filter(variable -> tokenVariable(variable.getKey().substring("TF_TOKEN_".length()))
-                        .equalsIgnoreCase(tokenVariable(host)))
-                .map(variable -> variable.getValue().strip())
-                .filter(value -> !value.isEmpty())
-                .findFirst();
-        if (token.filter(value -> !value.matches("\\p{Print}+")).isPresent()) {
-            // The HTTP client would put the value into its error.
-            throw new UserError(
-                    tokenVariable(host) + " has a character that a token cannot have.",
-                    NextStep.manual(
-                            "Set " + tokenVariable(host) + " to the token alone, on one line and in printable ASCII."));
-        }
-        return token;
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Conditions on a provider's version in Terraform's syntax. A pre-release is allowed only if it is named exactly. */
+/** Conditions on the version of a provider or module, in Terraform's syntax. A pre-release is allowed only if it is named exactly. */
 public final class VersionConstraint {
 
     /** In the order of a lock file's normal form. */

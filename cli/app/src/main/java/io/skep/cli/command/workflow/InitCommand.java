@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Create a topology, or install its modules and providers.",
-            "Beside a topology, it fetches Git modules and providers, and pins them in skep.lock and .terraform.lock.hcl.",
+            "Beside a topology, it fetches modules and providers, and pins them in skep.lock and .terraform.lock.hcl.",
+            "Modules come from Git or their registry. SKEP_MODULE_MIRROR replaces the public registry.",
             "Providers come from SKEP_PLUGIN_DIR, then from SKEP_PLUGIN_MIRROR or their registry. TF_TOKEN_host holds a token.",
             "A provider without a signing key is installed only if SKEP_UNSIGNED_PROVIDERS lists it.",
             "A new topology comes from an example or lists existing hosts. It overwrites no file.",

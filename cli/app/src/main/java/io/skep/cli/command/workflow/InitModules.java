@@ -8,8 +8,8 @@ import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.source.ModuleLock;
 import io.skep.plans.core.format.PinPolicy;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.fetch.ModuleInstaller;
 import io.skep.plans.files.TopologySources;
-import io.skep.plans.git.ModuleInstaller;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.provider.InstalledProviders;
 import io.skep.plans.provider.install.ProviderInstaller;
@@ -28,22 +28,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code skep init} does beside a topology: it fetches and pins the Git modules and the providers. */
+/** What {@code skep init} does beside a topology: it fetches and pins the modules and the providers. */
 final class InitModules {
     static final Set<String> OPTIONS = Set.of("--upgrade", "--lockfile", "--input");
 
-    private static final Pattern REMOTE_SOURCE =
-            Pattern.compile("required_providers|source\"?\\s*[=:]\\s*\"?(\\w+:|[\\w.-]+@|[\\w-]+\\.[a-z]+/)");
+    private static final Pattern REMOTE_SOURCE = Pattern.compile(
+            "required_providers|source\"?\\s*[=:]\\s*\"?(\\w+:|[\\w.-]+@|[\\w-]+\\.[a-z]+/|\\w[\\w.:-]*/[\\w-]+/\\w)");
 
     @Option(
             names = "--upgrade",
-            description = "Select the newest allowed providers, and the commit that each Git module's ref names now.")
+            description =
+                    "Select the newest allowed providers and registry modules, and the commit that each Git module's ref names now.")
     private boolean upgrade;
 
     @Option(
             names = "--lockfile",
             paramLabel = "readonly",
-            description = "Never change a lock file, and fail if a Git module or a provider is not in one.")
+            description = "Never change a lock file, and fail if a module or a provider is not in one.")
     private @Nullable String lockfile;
 
     @Option(
@@ -80,12 +81,12 @@ final class InitModules {
             installer.install(required);
             Map<String, String> removed = providersOnlyInState(skep, installer, required.keySet());
             removed.forEach((source, version) -> installer.installForState(ProviderSource.parse(source), version));
-            boolean modules = !lock.get().commits().isEmpty();
+            boolean modules = !lock.get().pins().isEmpty();
             String summary = !required.isEmpty() || !removed.isEmpty()
                     ? "The " + (modules ? "modules and " : "") + "providers are ready."
                     : modules
                             ? "The modules are ready."
-                            : "This directory has a topology without Git modules or providers, so skep needs no init.";
+                            : "This directory has a topology without remote modules or providers, so skep needs no init.";
             context.out().println(summary + " Run: " + skep.invocation() + " plan");
             return Optional.of(ExitCode.SUCCESS);
         }
@@ -98,8 +99,8 @@ final class InitModules {
                 && reader.files().stream()
                         .noneMatch(file -> REMOTE_SOURCE.matcher(file.text()).find())) {
             context.out()
-                    .println("This directory has a topology with errors, and no Git modules. Run: " + skep.invocation()
-                            + " validate");
+                    .println("This directory has a topology with errors, and no remote modules. Run: "
+                            + skep.invocation() + " validate");
             return Optional.of(ExitCode.SUCCESS);
         }
         context.printDiagnostics(problems, new TopologySources(reader.files()), noColor);

@@ -62,8 +62,10 @@ final class LanguageBlocks {
     static final Schema OUTPUT = Schema.of(required("value", ANY, "The value."), DESCRIPTION, SENSITIVE, DEPENDS_ON)
             .withBlock("precondition", false, true, CONDITION);
 
-    static final Schema MODULE =
-            Schema.of(required("source", TEXT, "The module's directory.")).withAttributes(META_ARGUMENTS);
+    static final Schema MODULE = Schema.of(
+                    required("source", TEXT, "The module's directory, Git URL or address in a registry."),
+                    optional("version", ANY, "The allowed versions of a module in a registry. Otherwise a variable."))
+            .withAttributes(META_ARGUMENTS);
 
     static final Schema POLICY = CONDITION.withAttributes(List.of(
             DESCRIPTION,

@@ -178,6 +178,11 @@ public final class TopologyFiles {
         return Optional.ofNullable(file.getFileName()).map(Path::toString).orElse("");
     }
 
+    /** Returns whether a file has a name under which it may be read as part of a module. */
+    public static boolean mayBeSource(Path file) {
+        return name(file).endsWith(".hcl") || name(file).endsWith(".tf") || SINGLE_FILE_NAMES.contains(name(file));
+    }
+
     /** Selects the variable files that are loaded automatically, from lowest to highest precedence. */
     public static List<Path> selectVariableFiles(List<Path> files) {
         return Stream.of("skep\\.skepvars(\\.json)?", ".*\\.auto\\.skepvars(\\.json)?")

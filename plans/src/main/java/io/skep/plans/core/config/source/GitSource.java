@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
  * A module source in a Git repository, in Terraform's syntax. After {@link #parse}, no part holds credentials, and git
  * can take none for an option, a refspec or a remote helper.
  *
- * @param repository the URL as git takes it
- * @param ref a tag, branch or commit; empty for the default branch
+ * @param repository the URL or absolute path, as git takes it
+ * @param ref a tag, branch or commit, or an ancestor of one, such as {@code main~1}; empty for the default branch
  * @param subdirectory the module's directory in the repository; empty for the top
  */
-public record GitSource(String repository, Optional<String> ref, String subdirectory) {
+public record GitSource(String repository, Optional<String> ref, String subdirectory) implements RemoteSource {
 
     private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
     private static final String USER = "\\w[\\w.+-]*@";
@@ -26,10 +26,11 @@ public record GitSource(String repository, Optional<String> ref, String subdirec
             Pattern.compile("((?:github\\.com|bitbucket\\.org)/[\\w.-]+/[\\w.-]+?)(?:\\.git)?(?:/+(.*))?");
     private static final Pattern URL = Pattern.compile("((?:(?:https?|git)://" + HOST + "(?::\\d+)?/"
             + "|ssh://(?:" + USER + ")?" + HOST + "(?::\\d+)?/"
-            + "|file:///"
+            + "|file:///|/(?!/)"
             + "|(?:" + USER + ")?" + HOST + ":(?![-:]|//)(?![^/]*@))"
             + ".+?)(?://(.*))?");
-    private static final Pattern REF = Pattern.compile("(?![-+/])(?!.*(?://|\\.\\.|@\\{))[^\\p{Cntrl} ~^:?*\\[\\\\]+");
+    private static final Pattern REF = Pattern.compile(
+            "(?![-+/])(?!.*(?://|\\.\\.|@\\{))[^\\p{Cntrl} ~^:?*\\[\\\\]+" + "(?:\\^\\{(?:commit)?}|[~^]\\d*)*");
 
     /** Over HTTP a user name alone may be a token. Over SSH it is only a name. */
     private static final Pattern CREDENTIALS = Pattern.compile("(?i)(?<=https?://)(?:[^\\s\"?]+|[^\\s\"/]+)(?=@)"
@@ -56,7 +57,7 @@ public record GitSource(String repository, Optional<String> ref, String subdirec
         Matcher match = shorthand.matches() ? shorthand : URL.matcher(parts[0]);
         if (!match.matches() || text.chars().anyMatch(Character::isISOControl)) {
             throw new UserError("The source is not a Git URL. Write git::https://HOST/PATH, git::ssh://USER@HOST/PATH,"
-                    + " git::file:///PATH, USER@HOST:PATH or github.com/OWNER/REPOSITORY.");
+                    + " git::/ABSOLUTE/PATH, USER@HOST:PATH or github.com/OWNER/REPOSITORY.");
         }
         return Optional.of(new GitSource(
                 shorthand.matches() ? "https://" + match.group(1) + ".git" : match.group(1),
@@ -76,7 +77,7 @@ public record GitSource(String repository, Optional<String> ref, String subdirec
             }
         }
         if (ref.isPresent() && !REF.matcher(ref.get()).matches()) {
-            throw new UserError("The ref is not a valid name of a tag, branch or commit."
+            throw new UserError("The ref is not a valid name of a tag, branch or commit, with an optional ~N or ^N."
                     + " A subdirectory comes before it, as in REPOSITORY//DIRECTORY?ref=v1.");
         }
         return ref;
@@ -99,7 +100,7 @@ public record GitSource(String repository, Optional<String> ref, String subdirec
         return CREDENTIALS.matcher(text).replaceAll(found -> "*".repeat(found.end() - found.start()));
     }
 
-    /** Returns the name under which the lock file pins this source. All subdirectories share it. */
+    @Override
     public String lockName() {
         return repository + ref.map(name -> "?ref=" + name).orElse("");
     }

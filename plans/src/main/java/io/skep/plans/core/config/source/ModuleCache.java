@@ -11,11 +11,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The files of fetched commits, each in {@code .skep/modules/COMMIT} with a checksum beside it. A commit appears whole
- * or not at all. Earlier commits stay, because a saved plan or a running apply may still read them.
+ * The files of fetched commits and packages, each in {@code .skep/modules/ID} with a checksum and a list of names beside it.
+ * An entry appears whole or not at all. Earlier ones stay, because a saved plan or a running apply may still read them.
  */
 public record ModuleCache(Path topologyDirectory) {
 
@@ -26,36 +29,68 @@ public record ModuleCache(Path topologyDirectory) {
         return topologyDirectory.resolve(DIRECTORY);
     }
 
-    /** Returns whether the files of a commit are there, exactly as they were fetched. */
-    public boolean isIntact(String commit) {
+    /**
+     * Returns whether the files of an entry are there, exactly as they were fetched. Other files do not count unless they
+     * could be read as part of a module, because many of Terraform's modules write into {@code path.module}.
+     */
+    public boolean isIntact(String id) {
         try {
-            return Files.readString(checksumFile(commit))
-                    .equals(checksum(directory().resolve(commit)));
+            Path root = directory().resolve(id);
+            List<Path> files = filesIn(root);
+            // Entries of 0.3.0 have no list.
+            if (Files.exists(namesFile(id))) {
+                Set<String> fetched = Set.copyOf(Files.readAllLines(namesFile(id)));
+                files = files.stream()
+                        .filter(file -> fetched.contains(nameOf(root, file)) || TopologyFiles.mayBeSource(file))
+                        .toList();
+            }
+            return Files.readString(checksumFile(id)).equals(checksum(root, files, Files::isExecutable));
         } catch (IOException | UncheckedIOException _) {
             // Missing and unreadable files have the same remedy: fetching again, which reports what stands in its way.
             return false;
         }
     }
 
-    /** Moves a checked-out directory into the cache, in place of a damaged copy. Only one process may add at a time. */
-    public void add(String commit, Path files) throws IOException {
-        if (!isIntact(commit)) {
-            LocalDirectory.deleteRecursively(directory().resolve(commit));
-            Files.writeString(checksumFile(commit), checksum(files));
-            AtomicFile.moveIntoPlace(files, directory().resolve(commit));
+    /** Moves a fetched directory into the cache, in place of a damaged copy. Only one process may add at a time. */
+    public void add(String id, Path root) throws IOException {
+        if (!isIntact(id)) {
+            List<Path> files = filesIn(root);
+            LocalDirectory.deleteRecursively(directory().resolve(id));
+            Files.write(
+                    namesFile(id),
+                    files.stream().map(file -> nameOf(root, file)).toList());
+            Files.writeString(checksumFile(id), checksum(root, files, Files::isExecutable));
+            AtomicFile.moveIntoPlace(root, directory().resolve(id));
         }
     }
 
-    private Path checksumFile(String commit) {
-        return directory().resolve(commit + ".sha256");
+    /** Returns the checksum of a directory for the lock file. It leaves out modes, which not every archive or disk keeps. */
+    public static String contentId(Path root) throws IOException {
+        return checksum(root, filesIn(root), _ -> false);
     }
 
-    private static String checksum(Path root) throws IOException {
-        StringBuilder listing = new StringBuilder();
+    private Path checksumFile(String id) {
+        return directory().resolve(id + ".sha256");
+    }
+
+    private Path namesFile(String id) {
+        return directory().resolve(id + ".names");
+    }
+
+    private static String nameOf(Path root, Path file) {
+        return root.relativize(file).toString().replaceAll("[\r\n]", " ");
+    }
+
+    private static List<Path> filesIn(Path root) throws IOException {
         try (Stream<Path> paths = Files.walk(root)) {
-            for (Path file : paths.filter(ModuleCache::isContent).sorted().toList()) {
-                listing.append(root.relativize(file) + "\0" + describe(file) + "\0");
-            }
+            return paths.filter(ModuleCache::isContent).sorted().toList();
+        }
+    }
+
+    private static String checksum(Path root, List<Path> files, Predicate<Path> isProgram) throws IOException {
+        StringBuilder listing = new StringBuilder();
+        for (Path file : files) {
+            listing.append(root.relativize(file) + "\0" + describe(file, isProgram) + "\0");
         }
         return Sha256.hex(listing.toString());
     }
@@ -67,12 +102,12 @@ public record ModuleCache(Path topologyDirectory) {
                 && !file.endsWith(".DS_Store");
     }
 
-    private static String describe(Path file) throws IOException {
+    private static String describe(Path file, Predicate<Path> isProgram) throws IOException {
         if (Files.isSymbolicLink(file)) {
             return "link " + Files.readSymbolicLink(file);
         }
         try (InputStream content = Files.newInputStream(file)) {
-            return (Files.isExecutable(file) ? "program " : "file ") + Digests.hex("SHA-256", content);
+            return (isProgram.test(file) ? "program " : "file ") + Digests.hex("SHA-256", content);
         }
     }
 }

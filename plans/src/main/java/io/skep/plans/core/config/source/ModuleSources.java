@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.source;
 
 import io.skep.plans.core.config.files.ShippedModules;
+import io.skep.plans.core.config.source.ModuleLock.Pin;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -30,27 +31,30 @@ public final class ModuleSources {
     private static final Pattern PACKAGE_ROOT = Pattern.compile(Pattern.quote(ShippedModules.PREFIX) + "|"
             + Pattern.quote(ModuleCache.DIRECTORY) + "/" + ModuleLock.COMMIT + "(?:/|$)");
 
-    private final Function<GitSource, String> commits;
-    private final Map<String, String> commitsByLockName = new HashMap<>();
+    private final Function<RemoteSource, Pin> pins;
+    private final Map<String, Pin> pinsByLockName = new HashMap<>();
 
-    /** Takes a function that returns the cached commit of a Git source, or throws a {@link UserError}. */
-    public ModuleSources(Function<GitSource, String> commits) {
-        this.commits = commits;
+    /** Takes a function that returns the pin of a source whose files are cached, or throws a {@link UserError}. */
+    public ModuleSources(Function<RemoteSource, Pin> pins) {
+        this.pins = pins;
     }
 
-    /** Returns sources that take their commits from the lock file, and fetch nothing. */
+    /** Returns sources that take their pins from the lock file, and fetch nothing. */
     public static ModuleSources pinned(Beside files, Predicate<String> isCached) {
         return new ModuleSources(source -> {
-            String commit = ModuleLock.read(files).commits().get(source.lockName());
-            if (commit == null || !isCached.test(commit)) {
+            Pin pin = ModuleLock.read(files).pins().get(source.lockName());
+            if (pin == null || !isCached.test(pin.id())) {
                 throw new UserError(
-                        commit == null
-                                ? ModuleLock.FILE + " does not pin " + source.lockName() + " to a commit."
+                        pin == null
+                                ? ModuleLock.FILE + " does not pin " + source.lockName()
+                                        + (source instanceof GitSource
+                                                ? " to a commit."
+                                                : ", which is the address of a module in a registry.")
                                 : "The files of " + source.lockName() + " in " + ModuleCache.DIRECTORY
                                         + " are missing, or have changed since they were fetched.",
                         NextStep.skep("init"));
             }
-            return commit;
+            return pin;
         });
     }
 
@@ -65,8 +69,16 @@ public final class ModuleSources {
         }
         SourceRange range = source.get().expression().range();
         try {
-            String text = source.get().expression() instanceof Literal.Text(String literal, var _) ? literal : "";
-            return Optional.of(directory(text, caller));
+            String text = literal(source.get());
+            Optional<RegistrySource> registry = RegistrySource.parse(text);
+            if (registry.isEmpty()) {
+                return Optional.of(directory(text, caller));
+            }
+            String constraint = block.body()
+                    .attribute("version")
+                    .map(ModuleSources::literal)
+                    .orElse("");
+            return Optional.of(fetched(registry.get().limitedTo(constraint)));
         } catch (UserError e) {
             Diagnostic error = Diagnostic.error("Cannot load module", String.valueOf(e.getMessage()), range)
                     .with(e.nextSteps());
@@ -89,6 +101,16 @@ public final class ModuleSources {
                         .isPresent();
     }
 
+    private static String literal(AttributeSyntax attribute) {
+        return switch (attribute.expression()) {
+            case Literal.Text(String text, var _) -> text;
+            case Literal.Decimal(String digits, var _) -> digits;
+            default ->
+                throw new UserError("A module " + attribute.name() + " must be a literal string."
+                        + " skep does not support variables, local values or other expressions there.");
+        };
+    }
+
     private String directory(String source, String caller) {
         if ((source.startsWith("./") || source.startsWith("../")) && source.indexOf('\0') < 0) {
             Matcher root = PACKAGE_ROOT.matcher(caller);
@@ -104,19 +126,21 @@ public final class ModuleSources {
             }
             return ShippedModules.PREFIX + source.substring(SHIPPED.length());
         }
-        GitSource git = GitSource.parse(source)
-                .orElseThrow(
-                        () -> new UserError(
-                                "A module source must be a literal string: a local directory that"
-                                        + " starts with ./ or ../, skep/NAME, or a Git URL such as git::https://example.com/shop.git?ref=v1."));
-        String commit = commitsByLockName.computeIfAbsent(git.lockName(), _ -> commits.apply(git));
-        return inside(ModuleCache.DIRECTORY + "/" + commit, git.subdirectory());
+        return fetched(GitSource.parse(source)
+                .orElseThrow(() -> new UserError("A module source must be a literal string: a local directory that"
+                        + " starts with ./ or ../, skep/NAME, NAMESPACE/NAME/PROVIDER in a registry,"
+                        + " or a Git URL such as git::https://example.com/shop.git?ref=v1.")));
+    }
+
+    private String fetched(RemoteSource source) {
+        Pin pin = pinsByLockName.computeIfAbsent(source.lockName(), _ -> pins.apply(source));
+        return inside(ModuleCache.DIRECTORY + "/" + pin.id(), pin.directory() + "/" + source.subdirectory());
     }
 
     private static String inside(String root, String path) {
         Path relative = Path.of("./" + path).normalize();
         if (relative.startsWith("..")) {
-            throw new UserError("The source leads out of the module's repository.");
+            throw new UserError("The source leads out of the module's repository or package.");
         }
         return ((root.endsWith("/") ? root : root + "/") + relative).replaceFirst("/$", "");
     }

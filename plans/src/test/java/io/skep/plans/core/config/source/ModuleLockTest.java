@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.config.files.ReferencedFiles;
+import io.skep.plans.core.config.source.ModuleLock.Pin;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ class ModuleLockTest {
             }
             """;
     private static final ModuleLock LOCK =
-            new ModuleLock(new TreeMap<>(Map.of("https://example.com/a.git?ref=v1", COMMIT)));
+            new ModuleLock(new TreeMap<>(Map.of("https://example.com/a.git?ref=v1", Pin.ofCommit(COMMIT))));
 
     @TempDir
     private Path directory;
@@ -40,10 +41,29 @@ class ModuleLockTest {
 
     @Test
     void writes_format_1_and_reads_back_any_name() throws IOException {
-        ModuleLock odd = new ModuleLock(new TreeMap<>(Map.of("file:///a \"${b}\\ü", COMMIT)));
+        ModuleLock odd = new ModuleLock(new TreeMap<>(Map.of("file:///a \"${b}\\ü", Pin.ofCommit(COMMIT))));
 
         assertThat(LOCK.text()).isEqualTo(FORMAT_1);
         assertThat(read(odd.text(), "UTF-8")).isEqualTo(odd);
+    }
+
+    @Test
+    void a_registry_pin_needs_format_2() throws IOException {
+        String format2 = FORMAT_1.replace("format = 1", "format = 2") + """
+
+                registry "team/shop/docker ~> 1.0" {
+                  version   = "1.2.0"
+                  checksum  = "%s"
+                  directory = "shop"
+                }
+                """.formatted("ab".repeat(32));
+        TreeMap<String, Pin> pins = new TreeMap<>(LOCK.pins());
+        pins.put("team/shop/docker ~> 1.0", new Pin("ab".repeat(32), "1.2.0", "shop"));
+
+        assertThat(new ModuleLock(pins).text()).isEqualTo(format2);
+        assertThat(read(format2, "UTF-8").pins()).isEqualTo(pins);
+        assertRejected(format2.replace("1.2.0", "../1"), "line 8 is not a registry block");
+        assertRejected(format2.replace("abab", "../."), "line 8 is not a registry block");
     }
 
     @ParameterizedTest
@@ -69,7 +89,7 @@ class ModuleLockTest {
 
     @Test
     void says_what_is_wrong_with_a_file() {
-        assertRejected(FORMAT_1.replace("format = 1", "format = 2"), "Upgrade skep");
+        assertRejected(FORMAT_1.replace("format = 1", "format = 3"), "Upgrade skep");
         assertRejected(FORMAT_1.replace("format = 1", ""), "no format number");
         assertRejected(FORMAT_1.replace(COMMIT, "../state"), "line 4 is not a git block with a full commit ID");
         assertRejected(FORMAT_1.substring(0, FORMAT_1.length() - 10), "skep.lock:4:1: Unclosed block");

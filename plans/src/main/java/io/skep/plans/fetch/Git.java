@@ -1,4 +1,4 @@
-package io.skep.plans.git;
+package io.skep.plans.fetch;
 
 import io.skep.plans.core.config.source.GitSource;
 import io.skep.plans.failure.UserError;
@@ -52,7 +52,10 @@ final class Git {
         this.environment.keySet().removeIf(name -> name.matches(REPOSITORY_VARIABLES));
     }
 
-    /** Returns the ID of the commit that the source's ref names now. It is abbreviated only if the ref is. */
+    /**
+     * Returns the ID of the commit that the source's ref names now. It is abbreviated only if the ref is, and keeps a
+     * suffix such as {@code ~1}.
+     */
     String resolve() throws IOException {
         // Outside a repository of its own, git would read the settings of the one that holds the topology.
         createRepository("sha1");
@@ -62,12 +65,15 @@ final class Git {
                 .map(line -> line.split("\t", 2))
                 .filter(fields -> fields.length == 2)
                 .forEach(fields -> refs.put(fields[1], fields[0]));
-        String ref = source.ref().orElse("HEAD");
+        String revision = source.ref().orElse("HEAD");
+        String ref = withoutSuffix(revision);
         return Stream.of("", "refs/", "refs/tags/", "refs/heads/")
                 .flatMap(prefix -> Stream.of(prefix + ref + "^{}", prefix + ref))
                 .flatMap(name -> Stream.ofNullable(refs.get(name)))
                 .findFirst()
+                .or(() -> Optional.ofNullable(refs.get(ref.replaceFirst("^origin/", "refs/heads/"))))
                 .or(() -> Optional.of(ref.toLowerCase(Locale.ROOT)).filter(id -> id.matches("[0-9a-f]{4,64}")))
+                .map(id -> id + revision.substring(ref.length()))
                 .orElseThrow(() -> {
                     List<String> names = refs.keySet().stream()
                             .filter(name -> name.matches("refs/(heads|tags)/[^^]+"))
@@ -75,7 +81,7 @@ final class Git {
                             .toList();
                     return new UserError(source.repository() + " has no "
                             + source.ref()
-                                    .map(name -> "tag or branch \"" + name + "\"")
+                                    .map(_ -> "tag or branch \"" + ref + "\"")
                                     .orElse("default branch")
                             + (names.isEmpty() ? ". It is empty." : ". It has " + Wording.list(names, 10) + "."));
                 });
@@ -85,15 +91,18 @@ final class Git {
      * Fills the directory with the files of a commit and its submodules. Returns the commit's full ID, or empty if the
      * repository does not have it.
      */
-    Optional<String> checkOut(String id) throws IOException {
+    Optional<String> checkOut(String revision) throws IOException {
+        String id = withoutSuffix(revision);
         createRepository(id.length() > 40 ? "sha256" : "sha1");
         require("remote", "add", "--", "origin", source.repository());
-        if (!run("fetch", "--quiet", "--no-tags", "--depth=1", "--", "origin", id)
-                .isSuccess()) {
-            // Some servers hand out only whole branches and tags, and none takes an abbreviated ID.
+        if (!id.equals(revision)
+                || !run("fetch", "--quiet", "--no-tags", "--depth=1", "--", "origin", id)
+                        .isSuccess()) {
+            // An ancestor needs the history. Some servers hand out only whole branches and tags, and none takes an
+            // abbreviated ID.
             require("fetch", "--quiet", "--tags", "origin");
         }
-        CommandResult found = run("rev-parse", "--quiet", "--verify", id + "^{commit}");
+        CommandResult found = run("rev-parse", "--quiet", "--verify", revision + "^{commit}");
         if (!found.isSuccess()) {
             return Optional.empty();
         }
@@ -110,6 +119,10 @@ final class Git {
             LocalDirectory.deleteRecursively(path);
         }
         return Optional.of(commit);
+    }
+
+    private static String withoutSuffix(String revision) {
+        return revision.replaceFirst("[~^].*", "");
     }
 
     private void createRepository(String hash) throws IOException {
