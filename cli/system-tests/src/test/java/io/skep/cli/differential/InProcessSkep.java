@@ -15,6 +15,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -38,24 +39,27 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** skep, with the real providers and an encrypted state. Provider configurations, which only it lists, are left out. */
+/** skep, with the real providers. Provider configurations, which only it lists, are left out. */
 final class InProcessSkep implements Tool {
     private static final String PASSPHRASE = "the differential test's passphrase";
 
     private final Path directory;
     private final Map<String, String> environment = new TreeMap<>();
-    private final StateEncryption encryption = StateEncryption.with(new Passphrase(PASSPHRASE));
+    private final StateEncryption encryption;
     private final ResourceTypes types = Components.real().types();
 
     InProcessSkep(Path directory, Map<String, String> variables) {
+        this(directory, variables, true);
+    }
+
+    /** Deriving the key of an encrypted state costs half a second. */
+    InProcessSkep(Path directory, Map<String, String> variables, boolean encrypted) {
         this.directory = directory;
-        environment.putAll(Map.of(
-                "SKEP_PLUGIN_DIR",
-                MIRROR.toString(),
-                "SKEP_STATE_PASSPHRASE",
-                PASSPHRASE,
-                "HOME",
-                directory.toString()));
+        encryption = encrypted ? StateEncryption.with(new Passphrase(PASSPHRASE)) : StateEncryption.NONE;
+        environment.putAll(Map.of("SKEP_PLUGIN_DIR", MIRROR.toString(), "HOME", directory.toString()));
+        if (encrypted) {
+            environment.put("SKEP_STATE_PASSPHRASE", PASSPHRASE);
+        }
         variables.forEach((name, value) -> environment.put("SKEP_VAR_" + name, value));
     }
 
@@ -85,14 +89,17 @@ final class InProcessSkep implements Tool {
                                     : Set.of("deleted"));
         }
         plan.changes()
-                .forEach(change -> planned(change)
-                        .ifPresent(
-                                planned -> saved.changes().put(change.address().toString(), planned)));
+                .forEach(change ->
+                        planned(change).ifPresent(planned -> saved.changes().put(name(change.address()), planned)));
         plan.outputs()
                 .forEach((name, value) -> saved.changes().put("output." + name, Planned.of("output", revealed(value))));
         plan.metadata().moves().forEach((to, from) -> saved.moves().put(to.toString(), from.toString()));
         plan.metadata().imports().keySet().forEach(address -> saved.imports().add(address.toString()));
         return saved;
+    }
+
+    private static String name(Address address) {
+        return address.isDeposed() ? address.toString().replaceFirst("~\\d+", "") + DEPOSED : address.toString();
     }
 
     private static Optional<Planned> planned(Change change) {
@@ -149,7 +156,7 @@ final class InProcessSkep implements Tool {
         state.resources().forEach((address, resource) -> {
             if (!address.is(Kinds.PROVIDER)) {
                 values.put(
-                        address.toString(),
+                        name(address),
                         ProviderObject.in(resource.outputs())
                                 .map(ProviderObject::value)
                                 .orElse(Value.NOTHING));

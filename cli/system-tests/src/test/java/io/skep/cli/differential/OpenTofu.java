@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 final class OpenTofu implements Tool {
     private final Path directory;
     private final Map<String, String> environment = new TreeMap<>();
+    private List<String> calls = List.of();
     private boolean initialized;
 
     OpenTofu(Path directory, Map<String, String> variables) throws IOException {
@@ -37,13 +38,19 @@ final class OpenTofu implements Tool {
                         + " }\n}\n");
         environment.putAll(
                 Map.of("TF_CLI_CONFIG_FILE", settings.toString(), "TF_INPUT", "0", "HOME", directory.toString()));
+        // A command takes a third less CPU time with less garbage collection, and without a certificate for each
+        // provider's socket.
+        environment.putAll(Map.of("GOGC", "400", "GOMAXPROCS", "1", "TF_DISABLE_PLUGIN_TLS", "1"));
         variables.forEach((name, value) -> environment.put("TF_VAR_" + name, value));
     }
 
     @Override
     public void write(String text) throws IOException {
         Files.writeString(directory.resolve("main.tf"), text);
-        initialized = false;
+        List<String> written =
+                text.lines().filter(line -> line.startsWith("module ")).toList();
+        initialized &= written.equals(calls);
+        calls = written;
     }
 
     @Override
@@ -74,7 +81,7 @@ final class OpenTofu implements Tool {
         Entries plan = JsonValues.parseEntries(succeed(List.of("show", "-json", PLAN_FILE)));
         Saved saved = new Saved(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
         for (Entries resource : list(plan, "resource_changes")) {
-            String address = text(resource, "address");
+            String address = text(resource, "address") + deposed(resource);
             Entries change = Values.entriesOf(resource, "change");
             if (!actions(change).equals("no-op")) {
                 saved.changes().put(address, planned(change));
@@ -164,14 +171,28 @@ final class OpenTofu implements Tool {
             for (Entries instance : list(resource, "instances")) {
                 Value key = instance.get("index_key");
                 values.put(
-                        block + (key instanceof Nothing ? "" : "[" + ValuePrinter.print(key) + "]"),
-                        instance.get("attributes"));
+                        block + (key instanceof Nothing ? "" : "[" + ValuePrinter.print(key) + "]") + deposed(instance),
+                        withoutTypes(instance.get("attributes")));
             }
         }
         Values.entriesOf(state, "outputs")
                 .entries()
                 .forEach((name, output) -> values.put("output." + name, ((Entries) output).get("value")));
         return values;
+    }
+
+    private static String deposed(Entries instance) {
+        return instance.get("deposed") instanceof Nothing ? "" : DEPOSED;
+    }
+
+    /** The state holds an attribute that takes any type as its type and its value. */
+    private static Value withoutTypes(Value attributes) {
+        return OpaqueValues.mapElements(
+                attributes,
+                attribute -> attribute instanceof Entries typed
+                                && typed.entries().keySet().equals(Set.of("type", "value"))
+                        ? typed.get("value")
+                        : attribute);
     }
 
     private static String text(Entries object, String name) {

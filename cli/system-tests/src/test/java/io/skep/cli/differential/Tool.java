@@ -17,6 +17,7 @@ import java.util.TreeSet;
 interface Tool {
     Path MIRROR = Path.of(System.getProperty("skep.home"), "target/providers/plugins");
     String PLAN_FILE = "saved.plan";
+    String DEPOSED = " (deposed)";
     Value UNKNOWN = Values.text("(known after apply)");
 
     record Result(int exit, String output) {}
