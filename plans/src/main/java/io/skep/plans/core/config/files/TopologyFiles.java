@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.files;
 
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
@@ -18,14 +19,21 @@ import java.util.stream.Stream;
 public final class TopologyFiles {
 
     private static final List<String> SINGLE_FILE_NAMES = List.of("topology.yaml", "topology.yml", "topology.json");
-    private static final String TEST_FILE_SUFFIX = ".skeptest.hcl";
 
     private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r[^\r\n]");
 
+    private final List<BlockType> types;
     private final List<SourceFile> loadedFiles;
     private final Diagnostics diagnostics;
 
+    /** Creates a reader for variable files and shipped modules, beside which no other tool has files. */
     public TopologyFiles(List<SourceFile> loadedFiles, Diagnostics diagnostics) {
+        this(List.of(), loadedFiles, diagnostics);
+    }
+
+    /** Takes the registered block types, which tell a file of skep's from another tool's. */
+    public TopologyFiles(List<BlockType> types, List<SourceFile> loadedFiles, Diagnostics diagnostics) {
+        this.types = types;
         this.loadedFiles = loadedFiles;
         this.diagnostics = diagnostics;
     }
@@ -67,12 +75,13 @@ public final class TopologyFiles {
 
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
-        List<Path> hcl = files.stream()
-                .filter(file -> name(file).endsWith(".hcl")
-                        && !name(file).endsWith(TEST_FILE_SUFFIX)
-                        && !name(file).endsWith(".tftest.hcl")
-                        && !name(file).equals(".terraform.lock.hcl"))
-                .toList();
+        List<Path> hcl = new OtherToolsFiles(TopologyShapes.of(types))
+                .removeFrom(
+                        files.stream()
+                                .filter(file -> name(file).endsWith(".hcl"))
+                                .toList(),
+                        !prefix.isEmpty()
+                                && files.stream().anyMatch(file -> name(file).endsWith(".tf")));
         List<Path> singleFiles = files.stream()
                 .filter(file -> SINGLE_FILE_NAMES.contains(name(file)))
                 .toList();

@@ -54,7 +54,7 @@ public final class StateSettingsReader {
             return defaultSettings(directory);
         }
         Diagnostics ignoredDiagnostics = new Diagnostics();
-        TopologyFiles files = new TopologyFiles(new ArrayList<>(), ignoredDiagnostics);
+        TopologyFiles files = new TopologyFiles(types, new ArrayList<>(), ignoredDiagnostics);
         return readSettings(directory, files.readTopology(directory), Map.of(), inputs, true);
     }
 

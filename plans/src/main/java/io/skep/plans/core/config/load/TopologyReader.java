@@ -124,7 +124,7 @@ public final class TopologyReader {
 
     /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
     public ExpressionSession expressionSession(Path directory, Collection<VariableInput> inputs) {
-        TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
+        TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
         Path absolutePath = directoryOf(directory);
         Declarations declarations = parseDeclarations(topologyFiles.readIfPresent(directory));
         return createEvaluation(
@@ -138,7 +138,7 @@ public final class TopologyReader {
 
     /** Loads the topology in a directory or a single file. Returns empty if it has errors. */
     public Optional<Topology> read(Path fileOrDirectory, Collection<VariableInput> inputs) {
-        TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
+        TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
         Path directory = directoryOf(fileOrDirectory);
         List<SourceFile> sources = topologyFiles.readTopology(fileOrDirectory);
         Declarations declarations = parseDeclarations(sources);
@@ -156,7 +156,7 @@ public final class TopologyReader {
      * there is a topology and no error was found.
      */
     public boolean readModules(Path directory, ModuleSources sources) {
-        TopologyFiles topologyFiles = new TopologyFiles(files, diagnostics);
+        TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
         List<SourceFile> root = topologyFiles.readIfPresent(directory);
         new ModuleDirectories(sources, path -> topologyFiles.readModule(directory, path), this::parseDeclarations)
                 .readAll("", parseDeclarations(root), diagnostics::add);

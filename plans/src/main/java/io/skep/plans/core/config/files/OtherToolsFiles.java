@@ -1,0 +1,119 @@
+package io.skep.plans.core.config.files;
+
+import io.skep.plans.hcl.data.BlockShapes;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Tells skep's {@code .hcl} files from those of other tools. A name alone seldom decides, because leaving out a file of
+ * the topology would plan to destroy its resources.
+ */
+final class OtherToolsFiles {
+
+    /** The names of a tool's files, and the blocks that it spells as skep does, besides {@link #COMMON_BLOCKS}. */
+    private record Tool(Pattern names, Set<String> sharedBlocks) {
+        Tool(String names, String... sharedBlocks) {
+            this(Pattern.compile(names + "\\.hcl"), Set.of(sharedBlocks));
+        }
+    }
+
+    private static final Pattern NEVER_READ = Pattern.compile("(\\.terraform\\.lock|terragrunt\\.stack"
+            + "|.*\\.(skeptest|tofutest|tf(test|mock|query|stack|component|deploy)))\\.hcl");
+
+    private static final List<Tool> TOOLS = List.of(
+            new Tool("\\.?tflint.*"),
+            new Tool("terragrunt(\\..+)?|root"),
+            new Tool(".*\\.pkr(vars)?"),
+            new Tool("docker-bake(\\..+)?", "group"),
+            new Tool(".*\\.nomad"),
+            new Tool(".*\\.tm", "output"),
+            new Tool("backend"),
+            new Tool("atlas"),
+            new Tool("waypoint"));
+
+    private static final Set<String> COMMON_BLOCKS =
+            Set.of("variable", "locals", "data", "provider", "terraform", "import");
+
+    private final BlockShapes shapes;
+
+    OtherToolsFiles(BlockShapes shapes) {
+        this.shapes = shapes;
+    }
+
+    /**
+     * Returns the {@code .hcl} files of one directory that skep reads.
+     *
+     * @param mayBeTerraform whether the directory is a module with {@code .tf} files, whose {@code .hcl} files may have any
+     *     name and still be another tool's, such as a Vault policy or a template
+     */
+    List<Path> removeFrom(List<Path> files, boolean mayBeTerraform) {
+        List<Path> own = new ArrayList<>(files);
+        own.removeIf(named(NEVER_READ));
+        for (Tool tool : TOOLS) {
+            List<Path> others = own.stream()
+                    .filter(named(tool.names()))
+                    .filter(file -> !hasOwnBlock(file, tool.sharedBlocks()))
+                    .toList();
+            // Earlier releases read these too, so a topology that worked may use their variables.
+            if (!others.stream().allMatch(this::couldBeTopology)) {
+                own.removeAll(others);
+            }
+        }
+        return mayBeTerraform
+                        && own.stream().noneMatch(file -> file.endsWith("main.hcl") || hasOwnBlock(file, Set.of()))
+                ? List.of()
+                : own;
+    }
+
+    private static Predicate<Path> named(Pattern names) {
+        return file -> names.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    /** A file that cannot be read counts as skep's, so that reading it reports why. */
+    private boolean hasOwnBlock(Path file, Set<String> sharedBlocks) {
+        return parse(file)
+                .map(body -> body.blocks().stream()
+                        .filter(block -> !COMMON_BLOCKS.contains(block.type()) && !sharedBlocks.contains(block.type()))
+                        .anyMatch(this::isKnown))
+                .orElse(true);
+    }
+
+    private boolean couldBeTopology(Path file) {
+        return parse(file)
+                .filter(body -> body.attributes().isEmpty()
+                        && !body.blocks().isEmpty()
+                        && body.blocks().stream().allMatch(this::isKnown))
+                .isPresent();
+    }
+
+    private boolean isKnown(Block block) {
+        boolean isTerragrunts = block.type().equals("terraform")
+                && block.body().attribute("source").isPresent();
+        return !isTerragrunts
+                && shapes.shape(block.type())
+                        .filter(shape -> shape.labels() == block.labels().size())
+                        .isPresent();
+    }
+
+    private static Optional<Body> parse(Path file) {
+        try {
+            return Optional.of(
+                    HclSyntax.parseHcl(new SourceFile(file.toString(), UserFiles.readText(file)), new Diagnostics())
+                            .body());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}
