@@ -59,7 +59,8 @@ record ApplyObject(
                 prior,
                 declared,
                 ignored,
-                existing.map(ProviderObject::privateData).orElse(""));
+                existing.map(ProviderObject::privateData).orElse(""),
+                existing.map(ProviderObject::identity).orElse(Value.NOTHING));
         Optional<String> departure = ProposedValues.deviation(schema, StoredSecret.content(planned), again.value(), "")
                 .map(path -> "another value for " + path)
                 .or(() -> ProposedValues.forcingReplacement(schema, prior, again).stream()

@@ -1,6 +1,7 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.provider.object.ConfigValues;
 import io.skep.plans.provider.protocol.ProviderClient;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.ValueSchema;
@@ -82,7 +83,24 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
     }
 
     @Override
-    public Reply read(TypeSchema type, Value object, String privateData) {
+    public Reply move(
+            TypeSchema type,
+            String source,
+            String sourceType,
+            long schemaVersion,
+            Value stored,
+            String privateData,
+            Value identity) {
+        if (!sourceType.equals("null_resource")) {
+            return Reply.failure("only a null_resource can become a terraform_data");
+        }
+        Entries kept = Entries.NONE.with(TRIGGERS, ValueSchema.part(stored, "triggers"));
+        return Reply.of(
+                ((Entries) ConfigValues.convert(TYPE.block(), kept, "")).with(ID, ValueSchema.part(stored, ID)));
+    }
+
+    @Override
+    public Reply read(TypeSchema type, Value object, String privateData, Value identity) {
         return Reply.of(object);
     }
 
@@ -97,7 +115,7 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
     }
 
     @Override
-    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity) {
         if (!(proposed instanceof Entries planned)) {
             return Reply.of(proposed);
         }

@@ -41,7 +41,8 @@ final class DataSourceType extends ProviderType {
             Address provider = ProviderSession.providerOf(spec);
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
-            return present(session.readData(spec, ProviderSession.config(session.type(), spec), target.outputs()));
+            return present(session.readData(
+                    spec, ProviderSession.config(session.type(), spec), target.outputs(), warnings(context, target)));
         } catch (RemoteException | UserError e) {
             return unreachable(e);
         }

@@ -35,7 +35,10 @@ record DestroyObject(Address address) implements Step {
         if (stored.isPresent()) {
             Address provider = stored.get().provider();
             ProviderSession session = ProviderSession.open(
-                    context, provider, context.resolve(ProviderSession.refreshed(context, provider)), address);
+                    context,
+                    provider,
+                    context.resolve(ProviderSession.refreshed(context, provider)),
+                    stored.get().typedAddress(address));
             ProviderObject prior = session.upgrade(stored.get());
             Reply result = session.client()
                     .apply(context, session.type(), prior.value(), session.planDestroy(prior), Value.NOTHING)

@@ -46,6 +46,9 @@ public final class InstalledProviders implements Providers {
     /** A failure stands for this long, so that a thousand resources do not each wait for it, and a long session still recovers. */
     private static final Duration RESTART_DELAY = Duration.ofSeconds(30);
 
+    /** Providers end a call themselves after up to 30 minutes, and then say why: Proxmox waits 15 for a guest agent, Azure 30 to configure. */
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(35);
+
     private final Path directory;
     private final Map<String, String> environment;
     private final Supplier<ProviderLauncher> launcher;
@@ -148,7 +151,7 @@ public final class InstalledProviders implements Providers {
                 HomeDirectory.cacheDirectory(environment)
                         .resolve("provider-schemas")
                         .resolve(Sha256.hex(found.hash())),
-                timeout.orElse(TimeLimits.scale(Duration.ofMinutes(5))),
+                timeout.orElse(TimeLimits.scale(READ_TIMEOUT)),
                 timeout.orElse(TimeLimits.scale(Duration.ofHours(3))),
                 redactor::registerSuspect,
                 redactor::redact);

@@ -13,6 +13,7 @@ import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -40,7 +41,7 @@ public final class MockProviders implements Providers {
     /**
      * Creates the mocks.
      *
-     * @param schemas is asked for schemas only
+     * @param schemas is asked only for schemas and functions
      * @param overrides returns the values that a resource or data source gets instead of made-up ones
      */
     public MockProviders(Providers schemas, Function<Address, Entries> overrides) {
@@ -72,6 +73,11 @@ public final class MockProviders implements Providers {
                 : new MockClient(subject);
     }
 
+    @Override
+    public ProviderClient forFunctions(String source) throws RemoteException, InterruptedException {
+        return schemas.forFunctions(source);
+    }
+
     /** The state that goes with mocks is thrown away. */
     @Override
     public boolean canStoreSecrets() {
@@ -101,7 +107,23 @@ public final class MockProviders implements Providers {
         }
 
         @Override
-        public Reply read(TypeSchema type, Value object, String privateData) {
+        public Reply move(
+                TypeSchema type,
+                String source,
+                String sourceType,
+                long schemaVersion,
+                Value stored,
+                String privateData,
+                Value identity) {
+            // The attributes of one type say nothing about those of another.
+            return Reply.of(type.block()
+                    .map(
+                            Entries.NONE,
+                            (name, part, _) -> name.equals("id") ? ValueSchema.part(stored, name) : part.unset()));
+        }
+
+        @Override
+        public Reply read(TypeSchema type, Value object, String privateData, Value identity) {
             return Reply.of(object);
         }
 
@@ -118,7 +140,8 @@ public final class MockProviders implements Providers {
         }
 
         @Override
-        public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+        public Reply plan(
+                TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity) {
             Value kept = withoutWriteOnly(type.block(), proposed);
             return Reply.of(kept.equals(prior) ? prior : ProposedValues.assume(type.block(), kept));
         }

@@ -141,14 +141,18 @@ final class ObjectPlanner {
         Entries before = view.of(prior.value());
         Reply update = prior.tainted()
                 ? Reply.of(prior.value())
-                : note(session.plan(prior.value(), config, ignoredPaths(), prior.privateData()));
+                : note(session.plan(prior.value(), config, ignoredPaths(), prior.privateData(), prior.identity()));
         List<String> forcing = ProposedValues.forcingReplacement(schema, prior.value(), update);
         Optional<Change.Cause> cause = prior.tainted()
                 ? Optional.of(Change.Cause.TAINTED)
                 : forcing.isEmpty() ? question.requested() : Optional.of(Change.Cause.DIFFERENCES);
         if (cause.isEmpty()) {
-            // An update without differences only settles a change that was interrupted.
+            // An update without differences only settles a change that was interrupted, or stores an object that was
+            // converted without a refresh.
             Change change = update.value().equals(prior.value())
+                            && observedObject()
+                                    .flatMap(ProviderObject::movedFrom)
+                                    .isEmpty()
                             && question.stored()
                                     .filter(ResourceState::isPending)
                                     .isEmpty()
@@ -280,8 +284,11 @@ final class ObjectPlanner {
                 observedObject().filter(_ -> question.removal().orElseThrow() instanceof Change.Delete);
         if (prior.isPresent()) {
             Address provider = prior.get().provider();
-            ProviderSession session =
-                    ProviderSession.open(context, provider, ProviderSession.refreshed(context, provider), address);
+            ProviderSession session = ProviderSession.open(
+                    context,
+                    provider,
+                    ProviderSession.refreshed(context, provider),
+                    prior.get().typedAddress(address));
             note(session.planDestroy(session.upgrade(prior.get())));
         }
         return Decision.of(question.removal().orElseThrow(), warnings());

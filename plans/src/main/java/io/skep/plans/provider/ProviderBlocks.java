@@ -24,6 +24,7 @@ import io.skep.plans.schema.Labels;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.eval.function.Function;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,8 +38,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** Turns providers' schemas into types of block. */
+/** Turns providers' schemas into types of block, and into functions. */
 public record ProviderBlocks(Providers providers) implements ProviderCatalog {
+    @Override
+    public String version(String source, String constraint) {
+        return providers.schema(source, constraint).version();
+    }
+
+    @Override
+    public Optional<Function> find(String provider, String name) {
+        String[] parts = provider.split(" ", 2);
+        return providers
+                .schemaOfVersion(parts[0], parts[1])
+                .function(name)
+                .map(schema -> new ProviderFunction(providers, parts[0], schema).toFunction());
+    }
+
     @Override
     public BlockType configuration(String source, String constraint) {
         ProviderSchema schema = providers.schema(source, constraint);

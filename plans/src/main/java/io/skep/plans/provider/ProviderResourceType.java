@@ -1,6 +1,7 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Deciding.Decision;
@@ -10,6 +11,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
@@ -20,6 +22,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.eval.function.JsonDecoder;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
@@ -40,12 +44,16 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
             if (stored.isEmpty()) {
                 return new Observed.Absent();
             }
+            // No block says which provider converts it, so it stays what it was.
+            if (stored.get().movedFrom().isPresent() && target.desired().isEmpty()) {
+                return present(target.outputs());
+            }
             Address provider = target.desired()
                     .map(ProviderSession::providerOf)
                     .orElse(stored.get().provider());
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
-            Observed observed = read(session, session.upgrade(stored.get()), target);
+            Observed observed = read(context, session, session.upgrade(stored.get()), target);
             if (observed instanceof Observed.Present present
                     && StoredSecret.isIn(present.values())
                     && !context.service(Providers.class).canStoreSecrets()) {
@@ -66,22 +74,36 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
             Address provider = ProviderSession.providerOf(target.spec());
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
-            Reply stub = session.client().importObject(session.type(), id).orThrow();
+            Reply stub = id.startsWith(Import.IDENTITY + "{")
+                    ? session.client()
+                            .importByIdentity(session.type(), parseIdentity(id))
+                            .orThrow()
+                    : session.client().importObject(session.type(), id).orThrow();
             return Optional.of(
                     stub.value() instanceof Nothing
                             ? new Observed.Absent()
-                            : read(session, session.object(stub, false), target));
+                            : read(context, session, session.object(stub, false), target));
         } catch (RemoteException | UserError e) {
             return Optional.of(unreachable(e));
         }
     }
 
+    private static Value parseIdentity(String id) {
+        try {
+            return JsonDecoder.decode(id.substring(Import.IDENTITY.length()));
+        } catch (OperandException e) {
+            throw new UserError("the identity is not valid JSON: " + e.detail(), e);
+        }
+    }
+
     /** Only a reply without errors can say that the object is gone (guarantee 10). */
-    private static Observed read(ProviderSession session, ProviderObject prior, RefreshTarget target)
+    private static Observed read(
+            ReadContext context, ProviderSession session, ProviderObject prior, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Reply reply = session.client()
-                .read(session.type(), prior.value(), prior.privateData())
+                .read(session.type(), prior.value(), prior.privateData(), prior.identity())
                 .orThrow();
+        reply.warnings().forEach(warnings(context, target));
         return reply.value() instanceof Nothing
                 ? new Observed.Absent()
                 : present(session.object(reply, prior.tainted())
@@ -100,6 +122,9 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
     /** As in Terraform, a change between null and empty is no drift: older providers do not tell them apart. */
     @Override
     public List<Difference> drift(Entries storedOutputs, Entries observedOutputs) {
+        if (!(storedOutputs.get(MOVED_FROM) instanceof Nothing)) {
+            return List.of(); // The attributes of two types cannot be compared.
+        }
         return ObjectView.differences(comparable(storedOutputs), comparable(observedOutputs), List.of()).stream()
                 .filter(difference -> !(difference.before() instanceof Nothing
                         && difference.after().equals(Values.text(""))))

@@ -3,6 +3,7 @@ package io.skep.plans.provider;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.install.ProviderSource;
 import io.skep.plans.provider.object.ConfigValues;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProposedValues;
@@ -22,6 +23,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One configured provider, as a read, a decision or a step uses it for one type. */
 record ProviderSession(Address provider, String writer, TypeSchema type, ProviderClient client) {
@@ -93,11 +96,16 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
                 type.version(),
                 ProposedValues.withoutUnknown(type.block(), reply.value()),
                 reply.privateData(),
-                tainted);
+                OpaqueValues.containsUnknown(reply.identity()) ? Value.NOTHING : reply.identity(),
+                tainted,
+                Optional.empty());
     }
 
-    /** Returns a stored object in the schema of this version of the provider. */
+    /** Returns a stored object in the schema of this type and this version of the provider. */
     ProviderObject upgrade(ProviderObject stored) throws RemoteException, InterruptedException {
+        if (stored.movedFrom().filter(other -> !other.equals(type.name())).isPresent()) {
+            return convert(stored, stored.movedFrom().get());
+        }
         if (stored.schemaVersion() > type.version()) {
             throw new RemoteException(
                             "it was stored by " + stored.writer() + ", whose schema is newer than that of " + writer,
@@ -116,19 +124,54 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
                     writer + " returned nothing when it upgraded the object that " + stored.writer() + " stored",
                     false);
         }
-        return new ProviderObject(provider, writer, type.version(), value, stored.privateData(), stored.tainted());
+        return new ProviderObject(
+                provider,
+                writer,
+                type.version(),
+                value,
+                stored.privateData(),
+                stored.identity(),
+                stored.tainted(),
+                Optional.empty());
+    }
+
+    private ProviderObject convert(ProviderObject stored, String sourceType)
+            throws RemoteException, InterruptedException {
+        ProviderSource source = ProviderSource.parse(stored.writer().split(" ", 2)[0]);
+        // Some providers recognize themselves only under the name of Terraform's registry.
+        String host = source.host().equals(ProviderSource.DEFAULT_HOST) ? "registry.terraform.io" : source.host();
+        Reply reply = client.move(
+                type,
+                String.join("/", host, source.namespace(), source.type()),
+                sourceType,
+                stored.schemaVersion(),
+                stored.value(),
+                stored.privateData(),
+                stored.identity());
+        if (!reply.errors().isEmpty() || reply.value() instanceof Nothing) {
+            throw new RemoteException(
+                            writer + " cannot convert it from " + sourceType + ": "
+                                    + (reply.errors().isEmpty()
+                                            ? "it returned nothing"
+                                            : String.join("; ", reply.errors())),
+                            false)
+                    .advising(
+                            NextStep.manual(
+                                    "Undo the move. To keep the object, remove it from the state and import it as the new type."));
+        }
+        return object(reply, stored.tainted());
     }
 
     Reply planCreate(Value config, String privateData) throws RemoteException, InterruptedException {
-        return plan(Value.NOTHING, config, List.of(), privateData);
+        return plan(Value.NOTHING, config, List.of(), privateData, Value.NOTHING);
     }
 
     /** Plans a create if the prior object is null, and else an update that leaves the ignored paths as they are. */
-    Reply plan(Value prior, Value declared, List<List<String>> ignored, String privateData)
+    Reply plan(Value prior, Value declared, List<List<String>> ignored, String privateData, Value identity)
             throws RemoteException, InterruptedException {
         Value config = ConfigValues.ignoring(type.block(), declared, prior, ignored);
         Reply planned = client.plan(
-                        type, prior, ProposedValues.propose(type.block(), prior, config), config, privateData)
+                        type, prior, ProposedValues.propose(type.block(), prior, config), config, privateData, identity)
                 .orThrow();
         if (!(planned.value() instanceof Entries)) {
             throw new RemoteException(writer + " planned no object, which is a bug in the provider", false);
@@ -140,14 +183,16 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
     }
 
     Reply planDestroy(ProviderObject prior) throws RemoteException, InterruptedException {
-        return client.plan(type, prior.value(), Value.NOTHING, Value.NOTHING, prior.privateData())
+        return client.plan(type, prior.value(), Value.NOTHING, Value.NOTHING, prior.privateData(), prior.identity())
                 .orThrow();
     }
 
     /** Reads a data source. */
-    Entries readData(Entries spec, Value config, Entries earlier) throws RemoteException, InterruptedException {
-        client.validate(type, true, config).orThrow();
+    Entries readData(Entries spec, Value config, Entries earlier, Consumer<String> warnings)
+            throws RemoteException, InterruptedException {
+        client.validate(type, true, config).orThrow().warnings().forEach(warnings);
         Reply reply = client.readData(type, config).orThrow();
+        reply.warnings().forEach(warnings);
         if (!(reply.value() instanceof Entries)) {
             throw new RemoteException(writer + " returned no data, which is a bug in the provider", false);
         }

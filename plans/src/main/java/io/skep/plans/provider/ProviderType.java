@@ -1,11 +1,13 @@
 package io.skep.plans.provider;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.FailureMessage;
@@ -21,6 +23,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What the three kinds share. Their providers decide their changes, and the decisions carry the steps. */
 public abstract sealed class ProviderType implements ResourceType, Deciding
@@ -73,6 +76,11 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
 
     static Observed present(Entries outputs) {
         return new Observed.Present((Entries) ObjectView.withoutEmpty(ProviderObject.attributes(outputs)), outputs);
+    }
+
+    /** Returns where the warnings of a read go. They may be the only explanation of a slow one. */
+    static Consumer<String> warnings(ReadContext context, RefreshTarget target) {
+        return warning -> context.progress("Warning: " + target.address() + ": " + warning + ".");
     }
 
     static Observed unreachable(Exception failure) {

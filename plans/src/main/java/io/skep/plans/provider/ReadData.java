@@ -30,6 +30,7 @@ record ReadData(Address address, Entries spec, Entries provider) implements Step
         return session.readData(
                 context.resolveDeferred(spec),
                 ProviderSession.config(session.type(), context.resolve(spec)),
-                Entries.NONE);
+                Entries.NONE,
+                warning -> context.progress("warning: " + warning));
     }
 }

@@ -57,6 +57,11 @@ public final class Kinds {
         return kind.indexOf('_') > 0 && !OWN_WITH_UNDERSCORE.contains(kind);
     }
 
+    /** Returns whether a resource may move from one kind to the other. Only providers convert between types. */
+    public static boolean canMove(String from, String to) {
+        return from.equals(to) || (isProviderResource(from) && isProviderResource(to));
+    }
+
     /** Returns whether a kind is a provider's resource, data source or configuration. */
     public static boolean isFromProvider(String kind) {
         return isPassive(kind) || isProviderResource(kind);

@@ -31,10 +31,12 @@ import java.util.TreeSet;
  * create a new ID, and so creates a second object if a create is repeated.
  *
  * <p>{@code name} and {@code target} force replacement, and {@code value} is updated in place. Types that start with {@code fake_volume} behave the same, but skep takes them for disks.
+ * A {@code fake_record} also has an identity, without which it is neither read nor changed, and any object can be moved to that type.
  */
 public final class FakeCloudProvider implements Providers, ProviderSchema, ProviderClient {
     public static final String TYPE = "fake_object";
 
+    private static final String RECORD = "fake_record";
     private static final ValueSchema TEXT = ValueSchema.of(Shape.STRING);
     private static final ValueSchema BLOCK = ValueSchema.object(Map.of(
                     "id",
@@ -66,6 +68,7 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     private int lastId;
     private String rejectedName = "";
     private boolean stopped;
+    private List<String> readWarnings = List.of();
 
     public FakeCloudProvider(Fate fate) {
         this.fate = fate;
@@ -94,6 +97,10 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     /** Makes the create of an object with this name fail without any effect. */
     public void reject(String name) {
         rejectedName = name;
+    }
+
+    public void warnOnRead(String warning) {
+        readWarnings = List.of(warning);
     }
 
     /** Makes the provider count as asked to stop. */
@@ -145,7 +152,7 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
             return Optional.of(new TypeSchema(name, schemaVersion, ACCOUNT));
         }
         return Optional.of(new TypeSchema(name, schemaVersion, BLOCK))
-                .filter(_ -> name.equals(TYPE) || name.startsWith("fake_volume"));
+                .filter(_ -> name.equals(TYPE) || name.equals(RECORD) || name.startsWith("fake_volume"));
     }
 
     @Override
@@ -165,8 +172,42 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
     }
 
     @Override
-    public Reply read(TypeSchema type, Value object, String privateData) throws RemoteException, InterruptedException {
+    public Reply read(TypeSchema type, Value object, String privateData, Value identity)
+            throws RemoteException, InterruptedException {
+        requireIdentity(type, object, identity);
         return importObject(type, text(object, "id"));
+    }
+
+    @Override
+    public synchronized Reply move(
+            TypeSchema type,
+            String source,
+            String sourceType,
+            long storedVersion,
+            Value stored,
+            String privateData,
+            Value identity) {
+        changes.add("move from " + sourceType);
+        return type.name().equals(RECORD) ? identified(type, stored, List.of()) : Reply.failure("not supported");
+    }
+
+    @Override
+    public Reply importByIdentity(TypeSchema type, Value attributes) throws RemoteException, InterruptedException {
+        return importObject(type, text(attributes, "key"));
+    }
+
+    private static Value identityOf(TypeSchema type, Value object) {
+        return type.name().equals(RECORD) ? ValueSchema.part(object, "id") : Value.NOTHING;
+    }
+
+    private static Reply identified(TypeSchema type, Value object, List<String> warnings) {
+        return new Reply(object, "", identityOf(type, object), List.of(), false, List.of(), warnings);
+    }
+
+    private static void requireIdentity(TypeSchema type, Value object, Value identity) {
+        if (!identity.equals(identityOf(type, object))) {
+            throw new AssertionError("wrong identity " + identity + " for " + object);
+        }
     }
 
     @Override
@@ -175,25 +216,28 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
         return objects.values().stream()
                 .filter(object -> text(object, "name").equals(text(config, "name")))
                 .findFirst()
-                .map(Reply::of)
+                .map(object -> identified(type, object, readWarnings))
                 .orElse(failure(Value.NOTHING, "not found"));
     }
 
     @Override
     public synchronized Reply importObject(TypeSchema type, String id) throws RemoteException, InterruptedException {
         fate.before("provider", "look");
-        return Reply.of(objects.containsKey(id) ? objects.get(id) : Value.NOTHING);
+        return identified(type, objects.containsKey(id) ? objects.get(id) : Value.NOTHING, readWarnings);
     }
 
     @Override
-    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity) {
+        requireIdentity(type, prior, identity);
         Value planned = prior instanceof Nothing ? ProposedValues.assume(type.block(), proposed) : proposed;
-        return new Reply(planned, "", List.of(List.of("name"), List.of("target")), false, List.of(), List.of());
+        return new Reply(
+                planned, "", identity, List.of(List.of("name"), List.of("target")), false, List.of(), List.of());
     }
 
     @Override
     public synchronized Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
             throws RemoteException, InterruptedException {
+        requireIdentity(type, prior, planned.identity());
         String name = text(prior instanceof Nothing ? planned.value() : prior, "name");
         String change =
                 (prior instanceof Nothing ? "create " : planned.value() instanceof Nothing ? "destroy " : "update ")
@@ -222,7 +266,9 @@ public final class FakeCloudProvider implements Providers, ProviderSchema, Provi
             objects.put(id, filled);
             return new Reply(filled, "", List.of(), true, List.of(), List.of());
         }
-        return name.equals(failingName) ? failure(result, "it never became ready") : Reply.of(result);
+        return name.equals(failingName)
+                ? failure(result, "it never became ready")
+                : identified(type, result, List.of());
     }
 
     @Override

@@ -142,7 +142,8 @@ public record LoadedTopology(
             onWarnings.accept(
                     problems.list().stream().map(Diagnostic::asWarning).toList());
         }
-        ValueResolver resolver = new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
+        ValueResolver resolver =
+                new TopologyValueResolver(skep.directory(), skep.environment(), skep.providerCatalog(), () -> secrets);
         new TopologySecrets(skep.context()).learn(plan, secrets.values(), resolver);
         return resolver;
     }
@@ -193,6 +194,7 @@ public record LoadedTopology(
         return new TopologyValueResolver(
                 skep.directory(),
                 skep.environment(),
+                skep.providerCatalog(),
                 () -> readSensitiveVariables(
                         skep, components, sources, savedValues, commandLineInputs, alreadyReported));
     }

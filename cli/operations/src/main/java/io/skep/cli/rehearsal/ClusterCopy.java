@@ -23,6 +23,7 @@ import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -157,7 +158,8 @@ public final class ClusterCopy implements AutoCloseable {
                 hosts,
                 CredentialStore.NONE,
                 _ -> Optional.empty(),
-                new TopologyValueResolver(real.directory(), Map.of(), TreeMap::new),
+                new TopologyValueResolver(
+                        real.directory(), Map.of(), new ProviderBlocks(real.providers()), TreeMap::new),
                 listener,
                 clock,
                 ownership::lineage,

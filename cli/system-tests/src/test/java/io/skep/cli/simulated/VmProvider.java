@@ -111,7 +111,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     }
 
     @Override
-    public Reply read(TypeSchema type, Value object, String privateData) {
+    public Reply read(TypeSchema type, Value object, String privateData, Value identity) {
         return Reply.of(
                 isVm(type)
                         ? machine(nameOf(object))
@@ -131,7 +131,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     }
 
     @Override
-    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData) {
+    public Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity) {
         if (!(proposed instanceof Entries planned) || proposed.equals(prior)) {
             return Reply.of(proposed);
         }

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.eval.ExpressionResolver;
 import io.skep.plans.core.config.files.LocalEnvironment;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.eval.function.ProviderFunctions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Source;
@@ -25,7 +26,16 @@ public final class TopologyValueResolver implements ValueResolver {
 
     public TopologyValueResolver(
             Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
-        this.functions = Functions.in(directory, new LocalEnvironment(environment, directory));
+        this(directory, environment, ProviderFunctions.NONE, variableLoader);
+    }
+
+    public TopologyValueResolver(
+            Path directory,
+            Map<String, String> environment,
+            ProviderFunctions providers,
+            Supplier<SortedMap<String, Value>> variableLoader) {
+        this.functions = Functions.in(directory, new LocalEnvironment(environment, directory))
+                .with(providers);
         this.variableLoader = variableLoader;
     }
 

@@ -72,7 +72,10 @@ public record Directives(
      * An {@code import} block: brings an existing resource under management. {@code id} identifies it in the format of
      * its resource type.
      */
-    public record Import(String id, String location) {}
+    public record Import(String id, String location) {
+        /** Starts an ID that stands for the identity of a provider's object. The attributes follow in JSON. */
+        public static final String IDENTITY = "identity=";
+    }
 
     /** A {@code check} block. A failed assertion is reported but does not stop the operation. */
     public record Check(String name, List<Condition> asserts) {

@@ -19,6 +19,9 @@ public interface Deciding {
     /** The output that holds the whole object for that program. It is never shown. */
     String OBJECT = "$object";
 
+    /** The output that names the type of that object from a move to another type until the program has converted it. */
+    String MOVED_FROM = "$moved_from";
+
     static boolean hasObject(Entries outputs) {
         return !(outputs.get(OBJECT) instanceof Nothing);
     }

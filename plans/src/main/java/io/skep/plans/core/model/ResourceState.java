@@ -2,7 +2,9 @@ package io.skep.plans.core.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -66,7 +68,11 @@ public record ResourceState(
 
     /** Returns a copy with another address. */
     public ResourceState withAddress(Address newAddress) {
-        return new ResourceState(newAddress, spec, outputs, dependencies, status, pendingSerial);
+        boolean changesType = !newAddress.kind().equals(address.kind())
+                && Deciding.hasObject(outputs)
+                && outputs.get(Deciding.MOVED_FROM) instanceof Value.Nothing;
+        Entries moved = changesType ? outputs.with(Deciding.MOVED_FROM, Values.text(address.kind())) : outputs;
+        return new ResourceState(newAddress, spec, moved, dependencies, status, pendingSerial);
     }
 
     /** Returns a copy in which a dependency has moved to another address. */

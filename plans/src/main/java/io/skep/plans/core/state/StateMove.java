@@ -38,7 +38,7 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
                 throw new UserError("Cannot move " + source
                         + ": a provider configuration follows the topology. Nothing was changed.");
             }
-            if (!source.kind().equals(to.kind())) {
+            if (!Kinds.canMove(source.kind(), to.kind())) {
                 throw new UserError("Cannot move " + source + " to " + to + ": the resource kinds " + source.kind()
                         + " and " + to.kind() + " differ. Nothing was changed.");
             }
@@ -109,21 +109,10 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
                 throw new UserError(target + " is already in the state. Nothing was changed."
                         + " Remove it with `skep state rm` first, or move it to another address.");
             }
-            state.resource(source)
-                    .ifPresent(resourceState -> resources.put(target, withAddress(target, resourceState)));
+            state.resource(source).ifPresent(resourceState -> resources.put(target, resourceState.withAddress(target)));
         });
         resources.replaceAll((_, resourceState) -> withMovedDependencies(moves, resourceState));
         return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
-    }
-
-    private static ResourceState withAddress(Address target, ResourceState source) {
-        return new ResourceState(
-                target,
-                source.spec(),
-                source.outputs(),
-                source.dependencies(),
-                source.status(),
-                source.pendingSerial());
     }
 
     private static ResourceState withMovedDependencies(SortedMap<Address, Address> moves, ResourceState source) {

@@ -48,6 +48,7 @@ final class CallEvaluator {
 
     private final Evaluator evaluator;
     private final StrictEvaluation strict;
+    private final TemplateCalls templates;
     private final Map<String, BiFunction<FunctionCall, Scope, Value>> specialForms;
 
     /** Whether values are being recomputed from sources that were checked when they were created. */
@@ -58,7 +59,7 @@ final class CallEvaluator {
         this.strict = strict;
 
         this.reevaluating = reevaluating;
-        TemplateCalls templates = new TemplateCalls(evaluator, strict);
+        this.templates = new TemplateCalls(evaluator, strict);
 
         this.specialForms = Map.of(
                 "environment", this::environment,
@@ -95,7 +96,9 @@ final class CallEvaluator {
                 && scope.find(ExpressionPrinter.print(call)).orElse(null) instanceof Root.Plain(Value capturedResult)) {
             return capturedResult;
         }
-        Function function = evaluator.functions().find(name).orElseThrow(() -> unknownFunction(call));
+        Function function = ProviderCalls.matches(call)
+                ? ProviderCalls.function(evaluator.functions(), call, scope, templates.isRendering())
+                : evaluator.functions().find(name).orElseThrow(() -> unknownFunction(call));
         List<Value> arguments = evaluator.evaluateAll(call.arguments(), scope);
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {

@@ -42,6 +42,7 @@ final class Captures {
         ReferenceFinder finder = ReferenceFinder.scan(node);
         finder.references().forEach(captures::capture);
         finder.fileReadingCalls().forEach(captures::captureCall);
+        finder.providerCalls().forEach(captures::captureProvider);
         return new Source(ExpressionPrinter.print(node), captures.captured.toEntries());
     }
 
@@ -65,6 +66,11 @@ final class Captures {
             // Capture nothing. The call is inside try or can, or in a branch that is not taken, so its failure does not
             // matter on reevaluation either.
         }
+    }
+
+    private void captureProvider(FunctionCall call) {
+        ProviderCalls.provider(evaluator.functions(), call, scope)
+                .ifPresent(provider -> captured.putLeaf(call.name(), Values.text(provider)));
     }
 
     private void capture(Reference reference) {
@@ -136,6 +142,7 @@ final class Captures {
         for (Reference reference : ReferenceFinder.findAll(definition.expression())) {
             inner.capture(new Reference(reference.root(), reference.path(), true, reference.inTry(), reference.node()));
         }
+        ReferenceFinder.scan(definition.expression()).providerCalls().forEach(inner::captureProvider);
         return new Source(ExpressionPrinter.print(definition.expression()), inner.captured.toEntries());
     }
 

@@ -57,6 +57,7 @@ public final class ReferenceFinder {
 
     private final List<Reference> references = new ArrayList<>();
     private final List<FunctionCall> fileReadingCalls = new ArrayList<>();
+    private final List<FunctionCall> providerCalls = new ArrayList<>();
 
     private int tryDepth;
 
@@ -83,6 +84,10 @@ public final class ReferenceFinder {
      */
     List<FunctionCall> fileReadingCalls() {
         return fileReadingCalls;
+    }
+
+    List<FunctionCall> providerCalls() {
+        return providerCalls;
     }
 
     private void walk(Expression expression, Set<String> boundNames, boolean inSensitive) {
@@ -125,6 +130,9 @@ public final class ReferenceFinder {
         String name = CallEvaluator.unqualifiedName(call);
         boolean sensitive = inSensitive || name.equals("sensitive");
         boolean isTryOrCan = name.equals("try") || name.equals("can");
+        if (ProviderCalls.matches(call)) {
+            providerCalls.add(call);
+        }
         int previousCount = references.size();
         tryDepth += isTryOrCan ? 1 : 0;
         if (name.equals("templatefile") && call.arguments().size() == 2) {

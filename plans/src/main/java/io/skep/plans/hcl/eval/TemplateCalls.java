@@ -34,6 +34,10 @@ final class TemplateCalls {
         this.strict = strict;
     }
 
+    boolean isRendering() {
+        return inTemplate;
+    }
+
     Value templateFile(FunctionCall call, Scope scope) {
         CallEvaluator.requireArgumentCount(call, 2);
         Value path = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);

@@ -20,12 +20,22 @@ import java.util.Optional;
  *
  * @param provider the provider configuration that manages it
  * @param writer the source and version of the provider that wrote it
+ * @param identity as the provider's client returned it, or null
  * @param tainted whether its creation failed, so that it must be replaced
+ * @param movedFrom the type that it still has, if it was moved to another and that type's provider has not converted it yet
  */
 public record ProviderObject(
-        Address provider, String writer, long schemaVersion, Value value, String privateData, boolean tainted) {
+        Address provider,
+        String writer,
+        long schemaVersion,
+        Value value,
+        String privateData,
+        Value identity,
+        boolean tainted,
+        Optional<String> movedFrom) {
     private static final long FORMAT = 1;
     private static final String CREATION = "creation";
+    private static final String IDENTITY = "identity";
 
     /** Returns the object in a resource's outputs. There is none until a create has returned. */
     public static Optional<ProviderObject> in(Entries outputs) {
@@ -41,7 +51,9 @@ public record ProviderObject(
                 Values.longOf(stored, "schema_version").orElseThrow(),
                 stored.get("attributes"),
                 Values.textOf(stored, "private").orElseThrow(),
-                Values.boolOf(stored, "tainted").orElseThrow()));
+                stored.get(IDENTITY),
+                Values.boolOf(stored, "tainted").orElseThrow(),
+                Values.textOf(outputs, Deciding.MOVED_FROM)));
     }
 
     /**
@@ -59,6 +71,7 @@ public record ProviderObject(
                         "attributes", value,
                         "private", Values.text(privateData),
                         "tainted", Values.bool(tainted)))
+                .with(IDENTITY, identity)
                 .with(CREATION, creationOf(earlier).<Value>map(Values::text).orElse(Value.NOTHING));
         String digest = Sha256.hex(ValuePrinter.print(ConfigValues.configurable(view.schema(), value))
                 + ValuePrinter.print(ValueSchema.part(value, "id")));
@@ -68,6 +81,11 @@ public record ProviderObject(
                         .with(
                                 Deciding.OBJECT,
                                 new Masked(digest, StoredSecret.of(stored).source())));
+    }
+
+    /** Returns the address whose type the object has. */
+    public Address typedAddress(Address address) {
+        return movedFrom.map(address::as).orElse(address);
     }
 
     /** Returns the outputs that remove these. */

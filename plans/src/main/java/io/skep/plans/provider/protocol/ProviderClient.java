@@ -1,6 +1,7 @@
 package io.skep.plans.provider.protocol;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.provider.protocol.ProviderSchema.FunctionSchema;
 import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
@@ -17,22 +18,43 @@ public interface ProviderClient {
      *
      * @param value the object, which is null if it does not exist, but means nothing beside errors unless it was applied
      * @param privateData the bytes that the provider keeps with the object, in Base64
+     * @param identity what identifies the object, as its {@code version} and {@code attributes}, or null if its type has none
      * @param replacePaths the attributes whose change forces replacement, each as its keys from the top
      * @param legacy whether the provider's SDK cannot promise that results match plans
      */
     record Reply(
             Value value,
             String privateData,
+            Value identity,
             List<List<String>> replacePaths,
             boolean legacy,
             List<String> errors,
             List<String> warnings) {
+        /** Creates a reply without an identity. */
+        public Reply(
+                Value value,
+                String privateData,
+                List<List<String>> replacePaths,
+                boolean legacy,
+                List<String> errors,
+                List<String> warnings) {
+            this(value, privateData, Value.NOTHING, replacePaths, legacy, errors, warnings);
+        }
+
         public static Reply of(Value value) {
             return new Reply(value, "", List.of(), false, List.of(), List.of());
         }
 
+        public static Reply failure(String error) {
+            return new Reply(Value.NOTHING, "", List.of(), false, List.of(error), List.of());
+        }
+
         public Reply withValue(Value other) {
-            return new Reply(other, privateData, replacePaths, legacy, errors, warnings);
+            return new Reply(other, privateData, identity, replacePaths, legacy, errors, warnings);
+        }
+
+        public Reply withIdentity(Value other) {
+            return new Reply(value, privateData, other, replacePaths, legacy, errors, warnings);
         }
 
         /** Returns this reply, or throws its errors. */
@@ -52,15 +74,38 @@ public interface ProviderClient {
     /** Converts an object that another version of the provider wrote. */
     Reply upgrade(TypeSchema type, long schemaVersion, Value stored) throws RemoteException, InterruptedException;
 
-    Reply read(TypeSchema type, Value object, String privateData) throws RemoteException, InterruptedException;
+    /**
+     * Converts an object of another type, for a {@code moved} block.
+     *
+     * @param source the provider of the other type
+     */
+    default Reply move(
+            TypeSchema type,
+            String source,
+            String sourceType,
+            long schemaVersion,
+            Value stored,
+            String privateData,
+            Value identity)
+            throws RemoteException, InterruptedException {
+        return Reply.failure("the provider converts no objects of other types");
+    }
+
+    Reply read(TypeSchema type, Value object, String privateData, Value identity)
+            throws RemoteException, InterruptedException;
 
     Reply readData(TypeSchema type, Value config) throws RemoteException, InterruptedException;
 
     /** Returns a stub of the object with this ID, which must then be read. */
     Reply importObject(TypeSchema type, String id) throws RemoteException, InterruptedException;
 
+    /** Like {@link #importObject}, for the attributes of an identity as the user wrote them. */
+    default Reply importByIdentity(TypeSchema type, Value attributes) throws RemoteException, InterruptedException {
+        return Reply.failure(type.name() + " has no identity, so import it by its ID");
+    }
+
     /** Plans a change. The prior object is null for a create, and the proposed one and the configuration for a destroy. */
-    Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData)
+    Reply plan(TypeSchema type, Value prior, Value proposed, Value config, String privateData, Value identity)
             throws RemoteException, InterruptedException;
 
     /**
@@ -70,6 +115,11 @@ public interface ProviderClient {
      */
     Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
             throws RemoteException, InterruptedException;
+
+    /** Calls a function that the schema has. */
+    default Reply call(FunctionSchema function, List<Value> arguments) throws RemoteException, InterruptedException {
+        throw new RemoteException("the provider has no functions", false);
+    }
 
     /** Returns false once the provider has exited or missed a deadline. */
     boolean isResponsive();

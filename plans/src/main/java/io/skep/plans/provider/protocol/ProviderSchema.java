@@ -1,5 +1,6 @@
 package io.skep.plans.provider.protocol;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -12,6 +13,21 @@ public interface ProviderSchema {
      */
     record TypeSchema(String name, long version, ValueSchema block) {}
 
+    /**
+     * A function.
+     *
+     * @param variadic whether the last parameter takes any number of arguments
+     */
+    record FunctionSchema(String name, List<Parameter> parameters, boolean variadic, ValueSchema result) {
+        /** A parameter, whose type is required unless it accepts null. */
+        public record Parameter(String name, ValueSchema type) {}
+
+        /** Returns the parameter that takes the argument at this index. */
+        public Parameter parameter(int index) {
+            return parameters.get(Math.min(index, parameters.size() - 1));
+        }
+    }
+
     /** Returns the version of the provider. */
     String version();
 
@@ -22,4 +38,8 @@ public interface ProviderSchema {
     SortedSet<String> typeNames(boolean data);
 
     Optional<TypeSchema> type(String name, boolean data);
+
+    default Optional<FunctionSchema> function(String name) {
+        return Optional.empty();
+    }
 }

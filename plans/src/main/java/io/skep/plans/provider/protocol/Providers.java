@@ -45,6 +45,11 @@ public interface Providers extends AutoCloseable {
         return connect(source, config);
     }
 
+    /** Returns the provider without a configuration, for its functions. They have no effects, so mocks do not replace them. */
+    default ProviderClient forFunctions(String source) throws RemoteException, InterruptedException {
+        return connect(source, Value.NOTHING);
+    }
+
     /** Returns whether the state and saved plans are encrypted, and so may hold what is sensitive. */
     default boolean canStoreSecrets() {
         return false;

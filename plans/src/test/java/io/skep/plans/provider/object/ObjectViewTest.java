@@ -13,6 +13,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,14 @@ class ObjectViewTest {
     @Test
     void a_stored_object_comes_back_and_its_digest_ignores_what_only_the_provider_sets() {
         Function<String, ProviderObject> object = attributes -> new ProviderObject(
-                Address.parse("provider.fake"), "fake 1.0.0", 2, machine(attributes), "cHJpdmF0ZQ==", true);
+                Address.parse("provider.fake"),
+                "fake 1.0.0",
+                2,
+                machine(attributes),
+                "cHJpdmF0ZQ==",
+                Values.textEntries(Map.of("key", "i")),
+                true,
+                Optional.empty());
         Function<String, String> digest = object.andThen(
                 stored -> ((Masked) stored.toOutputs(view(""), Entries.NONE).get(Deciding.OBJECT)).digest());
 

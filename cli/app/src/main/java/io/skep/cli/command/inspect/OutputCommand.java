@@ -68,7 +68,9 @@ public final class OutputCommand extends ChildCommand {
         try {
             return StoredSecret.isIn(value)
                     ? OpaqueValues.reveal(new ExpressionResolver(
-                                    (_, _) -> Optional.empty(), Map.of(), Functions.in(skep().directory()))
+                                    (_, _) -> Optional.empty(),
+                                    Map.of(),
+                                    Functions.in(skep().directory()).with(skep().providerCatalog()))
                             .resolve(value))
                     : value;
         } catch (UserError _) {

@@ -101,7 +101,9 @@ public final class ConsoleCommand extends ChildCommand {
             return value;
         }
         ExpressionResolver resolver = new ExpressionResolver(
-                (address, name) -> findOutput(state.get(), address, name), Map.of(), Functions.in(skep().directory()));
+                (address, name) -> findOutput(state.get(), address, name),
+                Map.of(),
+                Functions.in(skep().directory()).with(skep().providerCatalog()));
         try {
             return resolver.resolve(value);
         } catch (UserError _) {

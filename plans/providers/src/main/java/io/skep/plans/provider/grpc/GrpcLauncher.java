@@ -44,6 +44,7 @@ public final class GrpcLauncher implements ProviderLauncher {
         private static final int PROTOCOL = 1;
 
         private static final int RESPONSE = 2;
+        private static final int IDENTITIES = 3;
 
         private final Program program;
         private final PluginSchema schema;
@@ -55,20 +56,27 @@ public final class GrpcLauncher implements ProviderLauncher {
         GrpcPlugin(Program program) throws RemoteException, InterruptedException {
             this.program = program;
             ProtoMessage cached = readCache();
-            if (!cached.has(RESPONSE)) {
+            // An earlier release cached no identities.
+            if (!cached.has(IDENTITIES)) {
                 try {
                     PluginChannel channel = connect();
                     unused = Optional.of(channel);
                     cached = ProtoMessage.EMPTY
                             .with(PROTOCOL, channel.protocol())
-                            .with(RESPONSE, requestSchema(channel));
+                            .with(RESPONSE, requestSchema(channel))
+                            // Some libraries say with an error diagnostic that the provider has none.
+                            .with(IDENTITIES, channel.callIfImplemented("GetResourceIdentitySchemas"));
                 } catch (RemoteException | InterruptedException e) {
                     stop();
                     throw e;
                 }
                 writeCache(cached);
             }
-            schema = new PluginSchema(program.version(), (int) cached.number(PROTOCOL), cached.message(RESPONSE));
+            schema = new PluginSchema(
+                    program.version(),
+                    (int) cached.number(PROTOCOL),
+                    cached.message(RESPONSE),
+                    cached.message(IDENTITIES));
         }
 
         private ProtoMessage readCache() {

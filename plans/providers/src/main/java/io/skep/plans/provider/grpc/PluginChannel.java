@@ -109,6 +109,15 @@ final class PluginChannel {
         return call(name, name, request);
     }
 
+    /** Calls a method that older providers do not have. Their answer is empty. */
+    ProtoMessage callIfImplemented(String name) throws RemoteException, InterruptedException {
+        CompletableFuture<ByteString> answer = send(method(name), ProtoMessage.EMPTY)
+                .exceptionallyCompose(failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+                        ? CompletableFuture.completedFuture(ByteString.EMPTY)
+                        : CompletableFuture.failedFuture(failure));
+        return await(name, answer, program.timeout(), false);
+    }
+
     /** Calls a method whose effect is unknown without its answer. An interrupt asks the provider to stop, and is cleared. */
     ProtoMessage change(String name, ProtoMessage request, Consumer<String> progress)
             throws RemoteException, InterruptedException {
@@ -137,7 +146,7 @@ final class PluginChannel {
             throw failure(subject + "did not answer " + name + " within " + timeout.toSeconds() + " s", changes, e)
                     .advising(
                             NextStep.manual(
-                                    "Check the service that the provider calls. If it is only slow, set SKEP_PROVIDER_TIMEOUT to a longer duration."));
+                                    "Check the service that the provider calls. If it is only slow, set SKEP_PROVIDER_TIMEOUT to a longer duration, such as 4h. That limit holds for changes too."));
         } catch (ExecutionException e) {
             throw failure(
                             subject

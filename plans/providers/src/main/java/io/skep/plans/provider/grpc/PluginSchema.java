@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A provider's answer to {@code GetProviderSchema}. Each type stays in its bytes until it is asked for. */
+/** A provider's answers to {@code GetProviderSchema} and {@code GetResourceIdentitySchemas}. Each type stays in its bytes until it is asked for. */
 final class PluginSchema implements ProviderSchema {
     private final String version;
     private final int protocol;
@@ -25,15 +26,19 @@ final class PluginSchema implements ProviderSchema {
     private final ProtoMessage capabilities;
     private final SortedMap<String, ByteString> resources;
     private final SortedMap<String, ByteString> dataSources;
+    private final SortedMap<String, ByteString> functions;
+    private final SortedMap<String, ByteString> identities;
     private final Map<String, TypeSchema> decoded = new ConcurrentHashMap<>();
 
-    PluginSchema(String version, int protocol, ProtoMessage response) {
+    PluginSchema(String version, int protocol, ProtoMessage response, ProtoMessage identityResponse) {
         this.version = version;
         this.protocol = protocol;
         this.configuration =
                 withoutRequired(block(response.message(/* provider */ 1).message(/* block */ 2)));
         this.resources = index(response.messages(/* resource_schemas */ 2));
         this.dataSources = index(response.messages(/* data_source_schemas */ 3));
+        this.functions = index(response.messages(/* functions */ 7));
+        this.identities = index(identityResponse.messages(/* identity_schemas */ 1));
         this.capabilities = response.message(/* server_capabilities */ 6);
     }
 
@@ -50,6 +55,10 @@ final class PluginSchema implements ProviderSchema {
     /** Returns whether a process works without having been asked for its schema. */
     boolean isOptional() {
         return capabilities.flag(2);
+    }
+
+    boolean movesState() {
+        return capabilities.flag(3);
     }
 
     @Override
@@ -74,6 +83,52 @@ final class PluginSchema implements ProviderSchema {
                     ProtoMessage schema = ProtoMessage.parse(bytes);
                     return new TypeSchema(name, schema.number(/* version */ 1), block(schema.message(/* block */ 2)));
                 }));
+    }
+
+    /** Returns the schema of a resource type's identity, if it has one. */
+    Optional<TypeSchema> identity(String name) {
+        return Optional.ofNullable(identities.get(name))
+                .map(bytes -> decoded.computeIfAbsent("identity." + name, _ -> {
+                    ProtoMessage schema = ProtoMessage.parse(bytes);
+                    Map<String, ValueSchema> attributes = new TreeMap<>();
+                    for (ProtoMessage attribute : schema.messages(/* identity_attributes */ 2)) {
+                        attributes.put(
+                                attribute.text(/* name */ 1),
+                                parseType(attribute.text(/* type */ 2))
+                                        .with(
+                                                attribute.flag(/* required_for_import */ 3)
+                                                        ? Trait.REQUIRED
+                                                        : Trait.OPTIONAL));
+                    }
+                    return new TypeSchema(
+                            name,
+                            schema.number(/* version */ 1),
+                            ValueSchema.object(attributes).with(Trait.NESTED));
+                }));
+    }
+
+    @Override
+    public Optional<FunctionSchema> function(String name) {
+        return Optional.ofNullable(functions.get(name))
+                .map(ProtoMessage::parse)
+                .map(function -> new FunctionSchema(
+                        name,
+                        Stream.of(/* parameters */ 1, /* variadic_parameter */ 2)
+                                .flatMap(field -> function.messages(field).stream())
+                                .map(parameter -> new FunctionSchema.Parameter(
+                                        parameter.text(/* name */ 1),
+                                        parseType(parameter.text(/* type */ 2))
+                                                .with(
+                                                        parameter.flag(/* allow_null_value */ 3)
+                                                                ? Trait.OPTIONAL
+                                                                : Trait.REQUIRED)))
+                                .toList(),
+                        function.has(2),
+                        parseType(function.message(/* return */ 3).text(/* type */ 1))));
+    }
+
+    private static ValueSchema parseType(String json) {
+        return ValueSchema.ofType(JsonDecoder.decode(json));
     }
 
     private ValueSchema block(ProtoMessage block) {
@@ -112,7 +167,7 @@ final class PluginSchema implements ProviderSchema {
                             ValueSchema.object(attributes(nested.messages(/* attributes */ 1)))
                                     .with(Trait.NESTED),
                             nested.number(/* nesting */ 3))
-                    : ValueSchema.ofType(JsonDecoder.decode(attribute.text(2)));
+                    : parseType(attribute.text(2));
             List<Trait> traits = fields.entrySet().stream()
                     .filter(field -> attribute.flag(field.getValue()))
                     .map(Map.Entry::getKey)

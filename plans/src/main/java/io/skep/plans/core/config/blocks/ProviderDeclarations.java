@@ -79,6 +79,11 @@ public final class ProviderDeclarations {
         return requirements.getOrDefault(name, new Requirement(implied, "", usedAt));
     }
 
+    /** Returns the entry of {@code required_providers} with this name. */
+    public Optional<Requirement> declared(String name) {
+        return Optional.ofNullable(requirements.get(name));
+    }
+
     /** Returns the name that the module has for a provider, if it declares one. */
     public Optional<String> nameOf(String source) {
         return requirements.keySet().stream()

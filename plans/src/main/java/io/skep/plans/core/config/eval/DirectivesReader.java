@@ -14,14 +14,17 @@ import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +115,15 @@ final class DirectivesReader {
             return;
         }
         String sourceLocation = block.header().toString();
-        if (!from.get().type().name().equals(to.get().type().name())) {
+        if (!Kinds.canMove(from.get().type().name(), to.get().type().name())) {
             reportInvalid(
                     "Cannot move a resource of type " + from.get().type().name() + " to an address of type "
                             + to.get().type().name() + ".",
                     block);
         } else if (from.get().address().equals(to.get().address())) {
             reportInvalid("Cannot move " + from.get().address() + " to itself.", block);
+        } else if (Kinds.isProviderResource(from.get().address().kind())) {
+            collector.moves.add(new Move(from.get().address(), to.get().address(), sourceLocation));
         } else {
             from.get()
                     .type()
@@ -171,6 +176,15 @@ final class DirectivesReader {
                 reportInvalid("\"destroy\" must be true or false.", lifecycle);
             }
         }
+        if (block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty()
+                && block.header().file().endsWith(".tf")) {
+            evaluation.report(Diagnostic.warning(
+                            "Removed block without lifecycle",
+                            "skep destroys what this block names, as Terraform does. OpenTofu would only forget it.",
+                            block.header())
+                    .withHint(
+                            "Say which you mean with lifecycle { destroy = true } or lifecycle { destroy = false }."));
+        }
         for (Address address : removedAddresses(block)) {
             collector.removals.add(new Removal(address, destroy, block.header().toString()));
         }
@@ -186,20 +200,15 @@ final class DirectivesReader {
     }
 
     private void readImport(Block block) {
-        AllowedNames.check(block, Set.of("to", "id", "for_each"), Set.of(), evaluation);
+        AllowedNames.check(block, Set.of("to", "id", "identity", "for_each"), Set.of(), evaluation);
         Repetition repetition = new Repetition(evaluation);
         repetition
                 .expand(block, Address.of("import", "import"), scope)
                 .ifPresent(iterations -> iterations.forEach(iteration -> {
                     Optional<ReferenceTarget> to = readTarget(block, "to", iteration.scope());
-                    Optional<String> id = requireAttribute(block, "id")
-                            .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration.scope()))
-                            .filter(value -> !(value instanceof Value.Later))
-                            .flatMap(Conversions::toText)
-                            .map(Value.Text::text);
-                    if (id.isEmpty()) {
-                        reportInvalid("\"id\" must be a string that is known at plan time.", block);
-                    }
+                    Optional<String> id = block.body().attribute("identity").isPresent()
+                            ? readIdentity(block, to, iteration.scope())
+                            : readId(block, iteration.scope());
                     if (to.isPresent() && id.isPresent()) {
                         Import existing = collector.imports.put(
                                 to.get().address(),
@@ -210,6 +219,38 @@ final class DirectivesReader {
                         }
                     }
                 }));
+    }
+
+    private Optional<String> readId(Block block, Scope iteration) {
+        Optional<String> id = requireAttribute(block, "id")
+                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration))
+                .filter(value -> !(value instanceof Value.Later))
+                .flatMap(Conversions::toText)
+                .map(Value.Text::text);
+        if (id.isEmpty()) {
+            reportInvalid("\"id\" must be a string that is known at plan time.", block);
+        }
+        return id;
+    }
+
+    private Optional<String> readIdentity(Block block, Optional<ReferenceTarget> to, Scope iteration) {
+        if (block.body().attribute("id").isPresent()
+                || to.filter(target ->
+                                !Kinds.isProviderResource(target.address().kind()))
+                        .isPresent()) {
+            reportInvalid("\"identity\" takes the place of \"id\", and only for a provider's resource.", block);
+            return Optional.empty();
+        }
+        Optional<String> id = requireAttribute(block, "identity")
+                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration))
+                .filter(value -> value instanceof Value.Entries
+                        && !OpaqueValues.containsUnknown(value)
+                        && !OpaqueValues.containsSecret(value))
+                .map(value -> Import.IDENTITY + JsonEncoder.encode(value));
+        if (id.isEmpty()) {
+            reportInvalid("\"identity\" must be an object that is known at plan time, and not sensitive.", block);
+        }
+        return id;
     }
 
     private Optional<ReferenceTarget> readTarget(Block block, String name, Scope addressScope) {

@@ -74,6 +74,11 @@ public final class ModuleDirectories {
         });
     }
 
+    /** Returns the module that a file belongs to, if it has been read. */
+    Optional<Declarations> moduleOf(String file) {
+        return cache.getOrDefault(file.substring(0, Math.max(0, file.lastIndexOf('/'))), Optional.empty());
+    }
+
     /** Returns the source files of all directories read so far. */
     List<SourceFile> sources() {
         return List.copyOf(sources);

@@ -193,15 +193,22 @@ final class ModuleProviders {
 
     private Optional<BlockType> load(SourceRange range, Function<ProviderCatalog, BlockType> loader) {
         try {
-            return Optional.of(
-                    loader.apply(catalog.orElseThrow(() -> new UserError("This command cannot use providers."))));
+            return Optional.of(loader.apply(require(catalog)));
         } catch (UserError e) {
-            List<Diagnostic.Extra> extras = new ArrayList<>(NextStep.of(e));
-            extras.add(DiagnosticKind.PROVIDER_UNUSABLE);
-            evaluation.report(Diagnostic.error("Cannot use provider", String.valueOf(e.getMessage()), range)
-                    .with(extras));
+            evaluation.report(unusable(e, range));
             return Optional.empty();
         }
+    }
+
+    static ProviderCatalog require(Optional<ProviderCatalog> catalog) {
+        return catalog.orElseThrow(() -> new UserError("This command cannot use providers."));
+    }
+
+    static Diagnostic unusable(UserError cause, SourceRange range) {
+        List<Diagnostic.Extra> extras = new ArrayList<>(NextStep.of(cause));
+        extras.add(DiagnosticKind.PROVIDER_UNUSABLE);
+        return Diagnostic.error("Cannot use provider", String.valueOf(cause.getMessage()), range)
+                .with(extras);
     }
 
     /** Binds the name {@code data} in expressions. Its members are the types, and each of those an object of its blocks. */

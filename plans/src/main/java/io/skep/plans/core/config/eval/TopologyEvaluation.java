@@ -61,7 +61,8 @@ public final class TopologyEvaluation {
         this.declarations = declarations;
         this.moduleDirectories = moduleDirectories;
         this.diagnostics = diagnostics;
-        this.evaluator = new Evaluator(Functions.in(directory, outside));
+        this.evaluator = new Evaluator(Functions.in(directory, outside)
+                .with(new ModuleFunctions(declarations, moduleDirectories, catalog, diagnostics)));
         this.evaluation = new EvaluationState(evaluator, diagnostics);
         this.root = new ModuleEvaluation(
                 new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, catalog, evaluation),

@@ -37,6 +37,19 @@ public final class Function {
         return new Function(name);
     }
 
+    /** Creates a function that checks the types of its arguments itself. If it is variadic, its last parameter is. */
+    public static Function external(
+            String name,
+            List<String> parameters,
+            boolean variadic,
+            java.util.function.Function<List<Value>, Value> body) {
+        Function function = named(name).implementedBy(arguments -> body.apply(arguments.values()));
+        parameters
+                .subList(0, parameters.size() - (variadic ? 1 : 0))
+                .forEach(parameter -> function.param(ParameterType.NULLABLE, parameter));
+        return variadic ? function.varargs(ParameterType.NULLABLE, parameters.getLast()) : function;
+    }
+
     Function param(ParameterType type, String parameterName) {
         parameters.add(new FunctionParameter(parameterName, type));
         requiredCount = parameters.size();

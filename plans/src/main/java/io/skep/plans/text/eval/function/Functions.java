@@ -21,10 +21,12 @@ public final class Functions {
     private @Nullable Map<String, Function> byName;
 
     private final Outside outside;
+    private final ProviderFunctions providers;
 
-    private Functions(Supplier<List<List<Function>>> categories, Outside outside) {
+    private Functions(Supplier<List<List<Function>>> categories, Outside outside, ProviderFunctions providers) {
         this.categories = categories;
         this.outside = outside;
+        this.providers = providers;
     }
 
     /**
@@ -65,7 +67,17 @@ public final class Functions {
                         NetworkFunctions.ALL,
                         new TimeFunctions(clock).all(),
                         new FileFunctions(baseDirectory).all()),
-                outside);
+                outside,
+                ProviderFunctions.NONE);
+    }
+
+    /** Returns these functions and those of providers. */
+    public Functions with(ProviderFunctions others) {
+        return new Functions(categories, outside, others);
+    }
+
+    public ProviderFunctions providers() {
+        return providers;
     }
 
     /**
