@@ -2,6 +2,7 @@
 #
 #   az login
 #   export ARM_SUBSCRIPTION_ID=... SKEP_STATE_PASSPHRASE=...
+#   skep init
 #   skep apply -var 'ssh_from=["198.51.100.7/32"]'
 
 skep {
@@ -16,6 +17,10 @@ terraform {
 
 provider "azurerm" {
   features {}
+
+  # The default registers dozens of services, which is slow on a new subscription.
+  resource_provider_registrations = "none"
+  resource_providers_to_register  = ["Microsoft.Compute", "Microsoft.Network"]
 }
 
 variable "ssh_from" {

@@ -1,8 +1,12 @@
 # Three managers and two workers on Proxmox VE, cloned from a template with cloud-init.
 #
 #   export PROXMOX_VE_ENDPOINT=https://pve.example.org:8006/ PROXMOX_VE_API_TOKEN=...
+#   export PROXMOX_VE_INSECURE=true    # only if the node still has its self-signed certificate
 #   export SKEP_STATE_PASSPHRASE=...
+#   skep init
 #   skep apply -var template_id=9000 -var subnet=192.0.2.0/24
+#
+# If the clones fail with lock errors, apply with -parallelism=1.
 
 skep {
   name = "proxmox"
@@ -10,7 +14,8 @@ skep {
 
 terraform {
   required_providers {
-    proxmox = { source = "bpg/proxmox", version = "~> 0.111" }
+    # Any 0.x release may break a configuration.
+    proxmox = { source = "bpg/proxmox", version = "~> 0.111.1" }
   }
 }
 
@@ -24,7 +29,7 @@ provider "proxmox" {
 
 variable "template_id" {
   type        = number
-  description = "The VM ID of a Debian or Ubuntu template with cloud-init. Another ID replaces the hosts, one at a time."
+  description = "The VM ID of a Debian or Ubuntu template with cloud-init. The hosts get its disk, so grow that to 20 GB. Another ID replaces the hosts, one at a time."
 }
 
 variable "subnet" {
@@ -35,6 +40,12 @@ variable "subnet" {
 variable "pve_node" {
   type    = string
   default = "pve"
+}
+
+variable "datastore" {
+  type        = string
+  default     = "local-lvm"
+  description = "The datastore for each VM's cloud-init drive."
 }
 
 locals {
@@ -77,8 +88,15 @@ resource "proxmox_virtual_environment_vm" "node" {
     vm_id = var.template_id
   }
 
+  # A clone inherits this option, and without an agent in the guest every read then waits 15 minutes.
+  agent {
+    enabled = false
+  }
+
+  # The provider's default type, qemu64, cannot run images that need x86-64-v2.
   cpu {
     cores = 2
+    type  = "x86-64-v2-AES"
   }
 
   memory {
@@ -90,6 +108,7 @@ resource "proxmox_virtual_environment_vm" "node" {
   }
 
   initialization {
+    datastore_id      = var.datastore
     user_data_file_id = proxmox_virtual_environment_file.user_data[each.key].id
 
     ip_config {

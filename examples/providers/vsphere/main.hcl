@@ -1,6 +1,7 @@
 # Three managers and two workers on vSphere, cloned from a template with cloud-init and VMware Tools.
 #
 #   export VSPHERE_SERVER=... VSPHERE_USER=... VSPHERE_PASSWORD=... SKEP_STATE_PASSPHRASE=...
+#   SKEP_UNSIGNED_PROVIDERS=vmware/vsphere skep init    # the registry has no signing key for it
 #   skep apply
 
 skep {
@@ -22,6 +23,12 @@ variable "names" {
     network    = "VM Network"
     template   = "debian-13"
   }
+}
+
+# Not the template's size: the provider refuses a smaller disk even for a VM that it replaces.
+variable "disk_size" {
+  default     = 40
+  description = "The size of each host's disk in GB. It must be at least the template's."
 }
 
 locals {
@@ -83,9 +90,14 @@ resource "vsphere_virtual_machine" "node" {
     network_id = data.vsphere_network.this.id
   }
 
+  # A template from an OVA, such as Ubuntu's, cannot be cloned without one.
+  cdrom {
+    client_device = true
+  }
+
   disk {
     label            = "disk0"
-    size             = data.vsphere_virtual_machine.template.disks[0].size
+    size             = var.disk_size
     thin_provisioned = data.vsphere_virtual_machine.template.disks[0].thin_provisioned
   }
 }
