@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.FakeFleetCli.Result;
 import io.skep.cli.terminal.ExitCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests user-defined {@code policy} blocks, which are evaluated against each plan. */
 class PoliciesTest extends FakeFleetFixture {
@@ -72,6 +74,31 @@ class PoliciesTest extends FakeFleetFixture {
 
         Result result = cli.expect(ExitCode.REFUSED.number(), "plan");
         assertThat(result.err()).contains("nothing");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            assert { condition = true }                               | has no block "assert"
+            condition = true                                          | Missing attribute
+            condition = true; error_message = "x"; enforce = true     | has no attribute "enforce"
+            condition = lenght(plan.impact) > 0; error_message = "x"  | lenght
+            condition = plan.applyable && var.no; error_message = "x" | var.no
+            condition = "maybe"; error_message = "x"                  | neither true nor false
+            """)
+    void validate_refuses_a_policy_that_no_plan_can_satisfy(String body, String error) {
+        cli.write("policy.hcl", "policy \"p\" {\n" + body.replace(';', '\n') + "\n}\n");
+
+        assertThat(cli.expect(1, "validate").err()).contains(error);
+        cli.expect(ExitCode.REFUSED.number(), "plan");
+    }
+
+    @Test
+    void validate_leaves_a_violation_to_the_plan() {
+        cli.write(
+                "policy.hcl",
+                NO_DELETIONS_POLICY + "policy \"p\" {\n condition = false\n error_message = \"No.\"\n}\n");
+
+        assertThat(cli.expect(0, "validate").out()).contains("The topology is valid.");
     }
 
     @Test

@@ -59,6 +59,9 @@ public final class ValidateCommand extends ChildCommand {
             problems.addAll(new ProviderBlocks(skep().providers())
                     .validate(loaded.topology().get()));
         }
+        if (loaded.topology().isPresent()) {
+            loaded.policies().forEach(policy -> problems.addAll(policy.validate()));
+        }
         Sources sources = loaded.sources();
         if (!noTests) {
             TestFiles testFiles = TestFiles.read(skep().directory(), testDirectory, List.of());

@@ -42,6 +42,11 @@ public final class Policy {
         return block.labels().getFirst().text();
     }
 
+    /** Returns the problems that this policy has with any plan. */
+    public List<Diagnostic> validate() {
+        return check(OpaqueValues.UNKNOWN);
+    }
+
     /**
      * Checks a plan against this policy. Returns no diagnostics if the plan complies, and a warning or an error if it
      * does not. Also returns errors if the policy itself cannot be evaluated.
@@ -50,7 +55,8 @@ public final class Policy {
         Diagnostics sharedDiagnostics = evaluation.diagnostics();
         int previousCount = sharedDiagnostics.list().size();
         AllowedNames.check(block, ATTRIBUTES, Set.of(), evaluation);
-        Optional<Diagnostic> violation = evaluate(scope.withValues(Map.of("plan", plan)));
+        Optional<Diagnostic> violation =
+                evaluate(scope.withValues(Map.of("plan", plan)), !OpaqueValues.isUnknown(plan));
         List<Diagnostic> diagnostics = new ArrayList<>(sharedDiagnostics
                 .list()
                 .subList(previousCount, sharedDiagnostics.list().size()));
@@ -58,7 +64,7 @@ public final class Policy {
         return diagnostics;
     }
 
-    private Optional<Diagnostic> evaluate(Scope planScope) {
+    private Optional<Diagnostic> evaluate(Scope planScope, boolean hasPlan) {
         Optional<AttributeSyntax> condition = block.body().attribute("condition");
         Optional<AttributeSyntax> message = block.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
@@ -68,15 +74,20 @@ public final class Policy {
                     block.header()));
         }
         Expression conditionExpression = condition.get().expression();
-        Optional<Boolean> satisfied = evaluation
-                .evaluate(conditionExpression, planScope)
-                .map(OpaqueValues::reveal)
-                .flatMap(Conversions::toBool)
-                .map(Value.Bool::truth);
+        Optional<Value> result =
+                evaluation.evaluate(conditionExpression, planScope).map(OpaqueValues::reveal);
+        Optional<Boolean> satisfied = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
+        if (!hasPlan
+                && (satisfied.isPresent()
+                        || result.filter(OpaqueValues::isUnknown).isPresent())) {
+            isAdvisory(planScope); // warns of a misspelled enforcement
+            return Optional.empty();
+        }
         if (satisfied.isEmpty()) {
             return Optional.of(Diagnostic.error(
                     "Policy cannot be evaluated",
-                    "The condition of " + block.title() + " is neither true nor false for this plan.",
+                    "The condition of " + block.title() + " is neither true nor false for " + (hasPlan ? "this" : "any")
+                            + " plan.",
                     conditionExpression.range()));
         }
         return satisfied.get()
