@@ -7,6 +7,7 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.simulated.SimulatedIds;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
@@ -123,7 +124,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         }
         Entries settings = simulated ? configured : completeSettings(block, driver, configured);
         HostSpec spec = simulated && !driverBlock.getKey().equals(SIMULATED)
-                ? new HostSpec(SIMULATED, nameOf(block), Entries.NONE)
+                ? new HostSpec(SIMULATED, nameOf(block), SimulatedIds.standingInFor(driverBlock.getKey()))
                 : new HostSpec(driverBlock.getKey(), nameOf(block), settings);
         // A host without an engine runs no containers, and skep may have no route to it.
         boolean replacesHostKey = Block.of(block.body()).engine().isPresent() && spec.exposesHostKey();

@@ -48,8 +48,6 @@ public final class SimulatedDriver implements Driver, PowerControl {
     private static final Set<String> IMAGES = Set.of("debian-12", "debian-13", "ubuntu-24.04");
     private static final Set<String> FAULT_NAMES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
-    private static final Set<CloudId> SHARED_IDS = Set.of(CloudId.ZONE, CloudId.NETWORK_ID, CloudId.SUBNET_ID);
-
     private static final Schema SCHEMA = Schema.of(
             replacing("image", TEXT, "The operating system: debian-12, debian-13 or ubuntu-24.04."),
             optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
@@ -98,13 +96,13 @@ public final class SimulatedDriver implements Driver, PowerControl {
     public Map<CloudId, CloudIdSource> cloudIds(Entries settings, String hostName) {
         Map<CloudId, CloudIdSource> ids = new HashMap<>();
         for (CloudId id : CloudId.values()) {
-            ids.put(id, SHARED_IDS.contains(id) ? CloudIdSource.fixed(idName(id)) : CloudIdSource.NEW);
+            ids.put(
+                    id,
+                    SimulatedIds.SHARED.contains(id)
+                            ? CloudIdSource.fixed(SimulatedIds.of(id, settings, 0))
+                            : CloudIdSource.NEW);
         }
         return ids;
-    }
-
-    private static String idName(CloudId id) {
-        return "simulated-" + id.output().replace("_id", "").replace('_', '-');
     }
 
     @Override
@@ -198,7 +196,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
                 Optional.empty(),
                 settings);
         for (CloudId id : CloudId.values()) {
-            host = host.with(id, idName(id) + (SHARED_IDS.contains(id) ? "" : "-" + machine.number()));
+            host = host.with(id, SimulatedIds.of(id, site.settings(), machine.number()));
         }
         return host;
     }
