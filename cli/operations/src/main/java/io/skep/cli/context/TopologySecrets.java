@@ -8,6 +8,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.hcl.eval.SensitiveValues;
+import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -45,7 +46,8 @@ record TopologySecrets(CommandContext context) {
         redactor.disclose(VOCABULARY);
         seen.disclosed().stream().flatMap(OpaqueValues::texts).forEach(redactor::disclose);
         topology.ifPresentOrElse(
-                found -> learn(found.name(), found.resources().values(), found.sources(), seen.secrets()),
+                found -> learn(
+                        found.name(), found.resources().values(), found.sources(), found.variables(), seen.secrets()),
                 () -> seen.secrets().forEach(redactor::register));
     }
 
@@ -56,29 +58,39 @@ record TopologySecrets(CommandContext context) {
         List<Resource> resources = plan.desired().values().stream()
                 .map(resource -> resource.withSpec((Entries) values.unmask(resource.spec())))
                 .toList();
-        learn(plan.topology(), resources, plan.sources(), variables);
+        learn(plan.topology(), resources, plan.sources(), plan.variables(), variables);
     }
 
     private void learn(
             String name,
             Collection<Resource> resources,
             Map<String, String> sources,
+            Map<String, Value> plainVariables,
             Collection<? extends Value> secrets) {
         Redactor redactor = context.redactor();
         redactor.disclose(name);
         discloseAddresses(resources.stream().collect(Collectors.toMap(Resource::address, Resource::spec)));
         // A password such as "postgres" may also be written in the topology, as the name of an image.
-        secrets.stream()
+        redactor.discloseIf(text -> isWritten(text, sources)
+                && resources.stream()
+                        .flatMap(resource -> OpaqueValues.texts(resource.spec()))
+                        .anyMatch(plain -> plain.contains(text)));
+        // A plain value that goes to a provider's sensitive attribute may be used elsewhere, where it is no secret.
+        resources.stream()
+                .flatMap(resource -> OpaqueValues.leaves(resource.spec()))
+                .filter(leaf -> leaf instanceof Secret secret && StoredSecret.isItself(secret))
                 .flatMap(secret -> OpaqueValues.texts(OpaqueValues.reveal(secret)))
                 .distinct()
-                .filter(text -> sources.values().stream().anyMatch(source -> source.contains(text)))
-                .filter(text -> resources.stream()
-                        .flatMap(resource -> OpaqueValues.texts(resource.spec()))
-                        .anyMatch(plain -> plain.contains(text)))
+                .filter(text -> isWritten(text, sources)
+                        || OpaqueValues.texts(Entries.of(plainVariables)).anyMatch(plain -> plain.contains(text)))
                 .forEach(redactor::disclose);
         secrets.forEach(redactor::register);
         resources.forEach(resource -> learn(resource.spec()));
         learnEnvironment();
+    }
+
+    private static boolean isWritten(String text, Map<String, String> sources) {
+        return sources.values().stream().anyMatch(source -> source.contains(text));
     }
 
     /** Learns the sensitive values that a state or a plan holds in clear. */

@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,6 +47,7 @@ public final class Redactor {
     private final SecretSpellings inForeignText = new SecretSpellings();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
     private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
+    private final List<Predicate<String>> disclosedIf = new CopyOnWriteArrayList<>();
     private final Set<String> inClear = ConcurrentHashMap.newKeySet();
 
     /** Returns a redactor for what the state stores. It knows no secret yet, and leaves the disclosed texts and those in clear. */
@@ -52,6 +55,7 @@ public final class Redactor {
         Redactor other = new Redactor();
         other.disclosed.addAll(disclosed);
         other.disclosed.addAll(inClear);
+        other.disclosedIf.addAll(disclosedIf);
         return other;
     }
 
@@ -61,6 +65,11 @@ public final class Redactor {
      */
     public void disclose(String text) {
         disclosed.add(text);
+    }
+
+    /** Like {@link #disclose}, for every secret that passes a test, such as one that is known only at apply. */
+    public void discloseIf(Predicate<String> isShown) {
+        disclosedIf.add(isShown);
     }
 
     /** Registers the {@link ClearSecrets} of a spec. */
@@ -112,7 +121,10 @@ public final class Redactor {
         if (text.length() < MIN_SECRET_LENGTH || !registered.add(text)) {
             return;
         }
-        add(text, disclosed.stream().noneMatch(shown -> shown.contains(text)));
+        add(
+                text,
+                disclosed.stream().noneMatch(shown -> shown.contains(text))
+                        && disclosedIf.stream().noneMatch(isShown -> isShown.test(text)));
         // Output arrives line by line, so a multi-line key would never match as a whole.
         text.lines()
                 .map(String::strip)

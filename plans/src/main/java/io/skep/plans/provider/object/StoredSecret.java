@@ -39,6 +39,11 @@ public final class StoredSecret {
         return value instanceof Masked masked ? masked.source().captured().get(VALUE) : Value.NOTHING;
     }
 
+    /** Returns whether this is such a secret, and not one that is computed from it. */
+    public static boolean isItself(Secret secret) {
+        return is(VALUE, secret.source());
+    }
+
     /** Returns whether a value holds such a secret, or is computed from one. */
     public static boolean isIn(Value value) {
         return sources(value).anyMatch(source -> is(VALUE, source) || is(HOST_KEY, source) || isIn(source.captured()));

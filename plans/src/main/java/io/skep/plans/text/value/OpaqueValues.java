@@ -126,7 +126,7 @@ public final class OpaqueValues {
      * stores in clear, such as {@code "live"} in {@code merge({ MODE = "live" }, var.passwords)}.
      */
     public static Stream<String> hiddenTexts(Secret secret) {
-        return texts(reveal(secret)).filter(text -> !isInSource(text, secret.source()));
+        return texts(reveal(secret)).filter(text -> !isInSource(text, secret));
     }
 
     /** Returns the strings and numbers in a value, other than those in secrets. */
@@ -136,12 +136,16 @@ public final class OpaqueValues {
                 .map(leaf -> leaf instanceof Value.Text(String text) ? text : leaf.toString());
     }
 
-    private static boolean isInSource(String text, Value.Source source) {
-        return containsSecret(source.captured())
-                && (source.expression().contains(ValuePrinter.quote(text))
-                        || texts(source.captured()).anyMatch(text::equals)
-                        || leaves(source.captured())
-                                .anyMatch(leaf -> leaf instanceof Secret inner && isInSource(text, inner.source())));
+    private static boolean isInSource(String text, Secret secret) {
+        Value.Source source = secret.source();
+        boolean derived = containsSecret(source.captured());
+        // The expression of a single secret may name it, as in program("pass", "show", "postgres").
+        boolean isCollection = secret.inner() instanceof Items || secret.inner() instanceof Entries;
+        return ((derived || isCollection) && source.expression().contains(ValuePrinter.quote(text)))
+                || (derived
+                        && (texts(source.captured()).anyMatch(text::equals)
+                                || leaves(source.captured())
+                                        .anyMatch(leaf -> leaf instanceof Secret inner && isInSource(text, inner))));
     }
 
     /** Says what an unknown value depends on, such as {@code the output "address" of host.web}. */
