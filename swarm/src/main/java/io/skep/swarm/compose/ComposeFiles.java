@@ -17,7 +17,7 @@ import java.util.SequencedMap;
  */
 public final class ComposeFiles {
 
-    private static final List<String> SECTIONS = List.of("services", "networks", "volumes", "secrets", "configs");
+    static final List<String> SECTIONS = List.of("services", "networks", "volumes", "secrets", "configs");
 
     private static final int MAX_FILES = 1000;
 
@@ -104,6 +104,8 @@ public final class ComposeFiles {
         }
         String projectDirectory =
                 options.text("project_directory").map(resolver::rebase).orElse(FilePaths.directoryOf(paths.getFirst()));
+        new UnknownPlaces(variables.unknowns(), reader.diagnostics())
+                .refuse(projectDirectory, "the directory of an include", include.range());
         ComposeVariables scope = options.has("env_file")
                 ? withEnvFiles(variables, options.items("env_file"), resolver)
                 : reader.withDotEnv(variables, projectDirectory, include.range());

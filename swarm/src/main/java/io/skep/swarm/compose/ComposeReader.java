@@ -111,8 +111,8 @@ public final class ComposeReader {
                         location);
             }
             EnvFile.Parsed parsed = format == EnvFormat.RAW
-                    ? EnvFile.readRaw(text, environment::text)
-                    : EnvFile.read(text, environment::text, earlierVariables);
+                    ? EnvFile.readRaw(text, environment::text, environment.unknowns())
+                    : EnvFile.read(text, environment::text, earlierVariables, environment.unknowns());
             warn(
                     "Variable not set",
                     path,

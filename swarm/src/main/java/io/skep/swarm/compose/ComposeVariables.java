@@ -3,6 +3,7 @@ package io.skep.swarm.compose;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValuePrinter;
@@ -20,7 +21,11 @@ import java.util.TreeMap;
  * @param dotEnv the variables defined in {@code .env}
  */
 public record ComposeVariables(
-        Value block, Map<String, String> process, Map<String, FileVariable> dotEnv, SensitiveMarks marks) {
+        Value block,
+        Map<String, String> process,
+        Map<String, FileVariable> dotEnv,
+        SensitiveMarks marks,
+        UnknownMarks unknowns) {
 
     /**
      * Returns a copy that falls back to the variables of another {@code .env} file, such as that of an included Compose
@@ -29,15 +34,30 @@ public record ComposeVariables(
     ComposeVariables withFallback(Map<String, FileVariable> fallback) {
         Map<String, FileVariable> merged = new TreeMap<>(fallback);
         merged.putAll(dotEnv);
-        return new ComposeVariables(block, process, merged, marks);
+        return new ComposeVariables(block, process, merged, marks, unknowns);
     }
 
-    /** Returns the text to substitute for a variable, which contains marks if the variable is sensitive. */
+    /** Returns the text to substitute for a variable, which contains marks if the variable is sensitive or unknown. */
     Optional<String> text(String name) {
         Value value = OpaqueValues.entry(block, name);
+        Optional<String> fallback = Optional.ofNullable(process.get(name))
+                .or(() -> Optional.ofNullable(dotEnv.get(name)).map(FileVariable::text));
         if (value instanceof Value.Nothing) {
-            return Optional.ofNullable(process.get(name))
-                    .or(() -> Optional.ofNullable(dotEnv.get(name)).map(FileVariable::text));
+            return fallback;
+        } else if (value instanceof Later later) {
+            String mark = unknowns.mark(name, later);
+            // To fall back at apply, every plan and state would have to store the password that the block overrides.
+            return Optional.of(
+                    fallback.isEmpty()
+                            ? mark
+                            : unknowns.compute(
+                                    "%1$s != null ? %1$s : %2$s",
+                                    mark,
+                                    unknowns.fail(
+                                            mark,
+                                            "The variable " + name
+                                                    + " is null, and skep does not fall back to the environment"
+                                                    + " or .env for a computed value. Give it a default with coalesce(...).")));
         }
         return Optional.of(value instanceof Secret secret ? marks.mark(name, secret) : SensitiveMarks.textOf(value));
     }
@@ -49,19 +69,23 @@ public record ComposeVariables(
                 && dotEnv.containsKey(name);
     }
 
-    /** Returns the value of a variable, which may be sensitive. */
+    /** Returns the value of a variable, which may be sensitive or unknown. */
     public Optional<Value> value(String name) {
         Value value = OpaqueValues.entry(block, name);
-        return value instanceof Value.Nothing ? text(name).map(Values::text).map(marks::restore) : Optional.of(value);
+        return value instanceof Value.Nothing || value instanceof Later
+                ? text(name).map(Values::text).map(unknowns::restore)
+                : Optional.of(value);
     }
 
     /**
      * Returns the value of a variable as a secret whose source expression can read it again during apply. No part of a
-     * value from {@code .env} is stored, even if the rest is a sensitive variable.
+     * value from {@code .env} is stored, even if the rest is a sensitive variable. An unknown value is returned as it is.
      */
     public Optional<Value> asSecret(String name) {
         return value(name)
-                .map(value -> value instanceof Secret secret && !(isFromFile(name) && SensitiveMarks.isJoined(secret))
+                .map(value -> value instanceof Later
+                                || (value instanceof Secret secret
+                                        && !(isFromFile(name) && SensitiveMarks.isJoined(secret)))
                         ? value
                         : new Secret(Values.revealed(value), source(name)));
     }

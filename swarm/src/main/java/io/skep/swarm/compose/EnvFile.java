@@ -56,6 +56,7 @@ public final class EnvFile {
     private final Set<Integer> literalLines = new TreeSet<>();
     private final Function<String, Optional<String>> earlierVariables;
 
+    private final UnknownMarks unknowns;
     private long expandedLength;
     private int position;
     private int lineNumber = 1;
@@ -63,11 +64,13 @@ public final class EnvFile {
     private EnvFile(
             String text,
             Function<String, Optional<String>> environment,
-            Function<String, Optional<String>> earlierVariables) {
+            Function<String, Optional<String>> earlierVariables,
+            UnknownMarks unknowns) {
 
         this.text = text.replace("\r\n", "\n");
         this.environment = environment;
         this.earlierVariables = earlierVariables;
+        this.unknowns = unknowns;
     }
 
     /**
@@ -79,14 +82,16 @@ public final class EnvFile {
     static Parsed read(
             String text,
             Function<String, Optional<String>> environment,
-            Function<String, Optional<String>> earlierVariables)
+            Function<String, Optional<String>> earlierVariables,
+            UnknownMarks unknowns)
             throws InterpolationException {
-        return new EnvFile(text, environment, earlierVariables).parse(false);
+        return new EnvFile(text, environment, earlierVariables, unknowns).parse(false);
     }
 
     /** Parses an env file with {@code format: raw}, in which everything after the equals sign is literal. */
-    static Parsed readRaw(String text, Function<String, Optional<String>> environment) throws InterpolationException {
-        return new EnvFile(text, environment, _ -> Optional.empty()).parse(true);
+    static Parsed readRaw(String text, Function<String, Optional<String>> environment, UnknownMarks unknowns)
+            throws InterpolationException {
+        return new EnvFile(text, environment, _ -> Optional.empty(), unknowns).parse(true);
     }
 
     private Parsed parse(boolean raw) throws InterpolationException {
@@ -215,7 +220,7 @@ public final class EnvFile {
                 .or(() -> earlierVariables.apply(name));
         String value;
         try {
-            value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber)).interpolateLeniently(plain);
+            value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber), unknowns).interpolateLeniently(plain);
         } catch (InterpolationException e) {
             throw new InterpolationException("Line " + lineNumber + ": " + e.detail());
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.compose;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +41,7 @@ final class Interpolation {
 
     private final Function<String, Optional<String>> variables;
     private final Consumer<String> onUnset;
+    private final UnknownMarks unknowns;
 
     /**
      * Creates an interpolation.
@@ -46,9 +49,10 @@ final class Interpolation {
      * @param variables returns a variable's value, or empty if it is not set
      * @param onUnset receives the name of each variable that is not set and has no default
      */
-    Interpolation(Function<String, Optional<String>> variables, Consumer<String> onUnset) {
+    Interpolation(Function<String, Optional<String>> variables, Consumer<String> onUnset, UnknownMarks unknowns) {
         this.variables = variables;
         this.onUnset = onUnset;
+        this.unknowns = unknowns;
     }
 
     static InterpolationException totalLimitExceeded() {
@@ -121,7 +125,25 @@ final class Interpolation {
         String operand = rest.substring(operator.end());
         boolean emptyIsUnset = operator.group().length() == 2;
         Optional<String> value = variables.apply(name).filter(found -> !(emptyIsUnset && found.isEmpty()));
-        return switch (operator.group().charAt(operator.group().length() - 1)) {
+        char kind = operator.group().charAt(operator.group().length() - 1);
+        if (value.flatMap(unknowns::variableIn).isEmpty()) {
+            return applyOperator(kind, name, value, operand);
+        }
+        // Whether the variable is set shows only at apply, and so does whether an error in either outcome counts.
+        List<String> outcomes = new ArrayList<>();
+        for (Optional<String> assumed : List.of(value, Optional.<String>empty())) {
+            try {
+                outcomes.add(applyOperator(kind, name, assumed, operand));
+            } catch (InterpolationException e) {
+                outcomes.add(unknowns.fail(value.orElseThrow(), e.detail()));
+            }
+        }
+        return unknowns.choose(value.orElseThrow(), emptyIsUnset, outcomes.getFirst(), outcomes.getLast());
+    }
+
+    private String applyOperator(char operator, String name, Optional<String> value, String operand)
+            throws InterpolationException {
+        return switch (operator) {
             case '-' -> value.isPresent() ? value.get() : interpolateLeniently(operand);
             case '+' -> value.isPresent() ? interpolateLeniently(operand) : "";
             default -> {
@@ -134,12 +156,12 @@ final class Interpolation {
         };
     }
 
-    private String lookup(String name) {
+    private String lookup(String name) throws InterpolationException {
         Optional<String> value = variables.apply(name);
         if (value.isEmpty()) {
             onUnset.accept(name);
         }
-        return value.orElse("");
+        return unknowns.orEmpty(value.orElse(""));
     }
 
     private static int findClosingBrace(String text, int from) throws InterpolationException {

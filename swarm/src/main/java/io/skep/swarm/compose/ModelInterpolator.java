@@ -80,14 +80,17 @@ public final class ModelInterpolator {
     private Scalar interpolateScalar(Scalar scalar) {
         try {
             String expanded = new Interpolation(
-                            name -> lookup(name, scalar.range()), name -> warnUnset(name, scalar.range()))
+                            name -> lookup(name, scalar.range()),
+                            name -> warnUnset(name, scalar.range()),
+                            variables.unknowns())
                     .interpolate(scalar.text());
             totalLength += expanded.length();
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
             }
             if (interpolateLikeDocker(scalar.text(), variables::text)
-                    .filter(dockerResult -> !dockerResult.equals(expanded))
+                    .filter(dockerResult -> !dockerResult.equals(expanded)
+                            && variables.unknowns().variableIn(expanded).isEmpty())
                     .isPresent()) {
                 differences.warn(
                         "skep expands the variables in this value as docker compose does. docker stack deploy gives another"

@@ -65,7 +65,7 @@ public final class SensitiveMarks {
     }
 
     /** Returns the value with every string that contains marks replaced by a secret that apply can recompute. */
-    public Value restore(Value value) {
+    Value restore(Value value) {
         if (!isUsed()) {
             return value;
         }
@@ -117,14 +117,18 @@ public final class SensitiveMarks {
     }
 
     /** Returns the diagnostic with the names of variables in place of their marks. */
-    public Diagnostic explain(Diagnostic diagnostic) {
-        Diagnostic named = diagnostic.mapTexts(text -> MARK.matcher(text)
-                .replaceAll(mark -> Matcher.quoteReplacement(
-                        "${" + find(mark.group(1)).map(Variable::name).orElse("") + "}")));
+    Diagnostic explain(Diagnostic diagnostic) {
+        Diagnostic named = diagnostic.mapTexts(this::named);
         return named.equals(diagnostic)
                 ? diagnostic
                 : named.withHint("The variable is sensitive, so skep does not interpret its value."
                         + " If it is no secret, pass it to the stack with nonsensitive(...).");
+    }
+
+    String named(String text) {
+        return MARK.matcher(text)
+                .replaceAll(mark -> Matcher.quoteReplacement(
+                        "${" + find(mark.group(1)).map(Variable::name).orElse("") + "}"));
     }
 
     private Optional<Variable> find(String index) {

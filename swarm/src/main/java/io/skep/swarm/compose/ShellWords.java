@@ -1,11 +1,22 @@
 package io.skep.swarm.compose;
 
+import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Splits a command into words as Docker does, honoring only quotes and backslashes. Has no side effects. */
 public final class ShellWords {
+
+    /** A quoted text, an escaped character or any other character of a word. */
+    private static final String PIECE = "(?s:'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|\\\\.|\\\\$|[^ \\t\\r\\n'\"\\\\])";
+
+    /** {@link #split} in the topology language, for a command that is known only at apply. {@code %s} is the command. */
+    public static final String EXPRESSION = "/* Every quote in a command must be closed. */ [for word in regexall("
+            + ValuePrinter.quote(PIECE + "+") + ", regex(" + ValuePrinter.quote("^(?:" + PIECE + "|[ \\t\\r\\n])*$")
+            + ", %s)) : join(\"\", [for piece in regexall(" + ValuePrinter.quote(PIECE) + ", word) :"
+            + " startswith(piece, \"'\") ? trim(piece, \"'\") : replace(piece, "
+            + ValuePrinter.quote("/(?s)\\\\(.)|\"/") + ", \"$1\")])]";
 
     private ShellWords() {}
 

@@ -30,6 +30,8 @@ import io.skep.swarm.compose.DeployDifferences;
 import io.skep.swarm.compose.FilePaths;
 import io.skep.swarm.compose.SensitiveMarks;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.UnknownMarks;
+import io.skep.swarm.compose.UnknownPlaces;
 import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.document.ObjectNames;
@@ -161,12 +163,14 @@ public final class StackBlock implements BlockType, BlockType.Generating {
 
     private static List<Resource> loadChecked(EvaluatedBlock block) {
         SensitiveMarks marks = new SensitiveMarks(true);
+        UnknownMarks unknowns = new UnknownMarks(marks);
         Diagnostics diagnostics = new Diagnostics();
-        List<Resource> resources = load(block.withDiagnostics(diagnostics), marks);
-        diagnostics.forEach(diagnostic -> block.diagnostics().add(marks.explain(diagnostic)));
+        List<Resource> resources = load(block.withDiagnostics(diagnostics), marks, unknowns);
+        diagnostics.forEach(diagnostic -> block.diagnostics().add(unknowns.explain(diagnostic)));
         if (marks.isUsed() && !diagnostics.hasErrors()) {
-            List<Resource> expected = load(block.withDiagnostics(new Diagnostics()), new SensitiveMarks(false));
-            checkSubstitutions(resources, expected, block, marks);
+            SensitiveMarks none = new SensitiveMarks(false);
+            List<Resource> expected = load(block.withDiagnostics(new Diagnostics()), none, new UnknownMarks(none));
+            checkSubstitutions(resources, expected, block, unknowns);
         }
         return block.diagnostics().hasErrors() && marks.isUsed() ? List.of() : resources;
     }
@@ -218,7 +222,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                         : block.address());
     }
 
-    private static List<Resource> load(EvaluatedBlock block, SensitiveMarks marks) {
+    private static List<Resource> load(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unknowns) {
         StackSpec spec = READER.read(block.body());
         SourceRange composeLocation = block.sourceRanges().getOrDefault("compose", block.range());
         List<String> paths = composePaths(spec.compose());
@@ -243,23 +247,30 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                             block.sourceRanges().getOrDefault("name", block.range()));
         }
         Value environment = spec.environment();
-        if (OpaqueValues.containsUnknown(environment)) {
+        if (!(environment instanceof Entries) && OpaqueValues.containsUnknown(environment)) {
             block.diagnostics()
-                    .error(
-                            "Value not known until apply",
-                            "A variable of " + block.address()
-                                    + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
-                            block.sourceRanges().getOrDefault("environment", block.range()));
+                    .add(Diagnostic.error(
+                                    "Value not known until apply",
+                                    "The environment of " + block.address()
+                                            + " is unknown as a whole until apply, but skep needs the names of its variables to plan the stack.",
+                                    block.sourceRanges().getOrDefault("environment", block.range()))
+                            .withHint("Write the map out, with such values inside it."));
             return List.of();
         }
         ComposeReader reader = new ComposeReader(
                 block.files(), block.diagnostics(), new DeployDifferences(paths, block.diagnostics()));
         ComposeVariables variables = reader.withDotEnv(
-                new ComposeVariables(environment, block.files().environment(), Map.of(), marks),
+                new ComposeVariables(environment, block.files().environment(), Map.of(), marks, unknowns),
                 FilePaths.directoryOf(paths.getFirst()),
                 composeLocation);
-        Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences())
-                .normalize(new ComposeFiles(reader).load(paths, variables, composeLocation));
+        Mapping merged = new ComposeFiles(reader).load(paths, variables, composeLocation);
+        Diagnostics misplaced = new Diagnostics();
+        new UnknownPlaces(unknowns, misplaced).check(merged);
+        if (misplaced.hasErrors()) {
+            misplaced.forEach(block.diagnostics()::add);
+            return List.of();
+        }
+        Mapping model = new ComposeNormalizer(block.diagnostics(), reader.differences()).normalize(merged);
         ComposeSchema.validate(model, ServiceKeys.all(), block.diagnostics());
         if (!block.diagnostics().hasErrors()
                 && Stream.of("services", "secrets", "configs").noneMatch(model.entries()::containsKey)) {
@@ -294,7 +305,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
      * to the one that was loaded with the values.
      */
     private static void checkSubstitutions(
-            List<Resource> marked, List<Resource> expected, EvaluatedBlock block, SensitiveMarks marks) {
+            List<Resource> marked, List<Resource> expected, EvaluatedBlock block, UnknownMarks marks) {
         Map<Address, Entries> specs = new TreeMap<>();
         expected.forEach(resource -> specs.put(resource.address(), resource.spec()));
         for (Resource resource : marked) {
@@ -318,8 +329,11 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                 .findFirst();
     }
 
-    /** Sorts lists, because secrets sort differently from their contents. */
+    /** Sorts lists, because secrets sort differently from their contents. An unknown value holds its secrets as they are. */
     private static Value comparable(Value value) {
+        if (value instanceof Value.Later) {
+            return OpaqueValues.UNKNOWN;
+        }
         Value revealed = OpaqueValues.mapElements(Values.revealed(value), StackBlock::comparable);
         return revealed instanceof Items(var items)
                 ? new Items(items.stream()

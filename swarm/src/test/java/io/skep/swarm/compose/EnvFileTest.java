@@ -8,12 +8,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EnvFileTest {
+    private static final UnknownMarks UNKNOWNS = new UnknownMarks(new SensitiveMarks(false));
 
     private static Map<String, String> read(String text) throws Interpolation.InterpolationException {
         return EnvFile.read(
                         text,
                         name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty(),
-                        _ -> Optional.empty())
+                        _ -> Optional.empty(),
+                        UNKNOWNS)
                 .variables();
     }
 
@@ -78,7 +80,7 @@ class EnvFileTest {
     void a_comment_or_the_next_variable_may_follow_a_closing_quote() throws Interpolation.InterpolationException {
         assertThat(read("A='1'# one\nB=\"2\" C='3' AROUND\n"))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "1", "B", "2", "C", "3", "AROUND", "around"));
-        assertThat(EnvFile.read("A=1\nB='it''s'\n", _ -> Optional.empty(), _ -> Optional.empty())
+        assertThat(EnvFile.read("A=1\nB='it''s'\n", _ -> Optional.empty(), _ -> Optional.empty(), UNKNOWNS)
                         .literalLines())
                 .containsExactly(2);
     }
@@ -91,7 +93,7 @@ class EnvFileTest {
 
     @Test
     void raw_files_are_read_literally() throws Interpolation.InterpolationException {
-        assertThat(EnvFile.readRaw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty())
+        assertThat(EnvFile.readRaw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty(), UNKNOWNS)
                         .variables())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "'x' # y", "B", "$A"));
     }

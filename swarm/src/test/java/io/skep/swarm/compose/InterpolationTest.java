@@ -18,7 +18,11 @@ class InterpolationTest {
     private final List<String> unset = new ArrayList<>();
 
     private String interpolate(String text) throws Interpolation.InterpolationException {
-        return new Interpolation(name -> Optional.ofNullable(VARIABLES.get(name)), unset::add).interpolate(text);
+        return new Interpolation(
+                        name -> Optional.ofNullable(VARIABLES.get(name)),
+                        unset::add,
+                        new UnknownMarks(new SensitiveMarks(false)))
+                .interpolate(text);
     }
 
     @ParameterizedTest

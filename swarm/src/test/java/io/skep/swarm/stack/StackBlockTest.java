@@ -227,12 +227,9 @@ class StackBlockTest {
     }
 
     @Test
-    void rejects_a_variable_known_only_after_apply() {
+    void rejects_an_environment_that_is_unknown_as_a_whole() {
         StackFixture stack = StackFixture.service("");
-        stack.put(
-                "environment",
-                Entries.NONE.with(
-                        "HOST", new Value.Later(new Source("host.a.address", Entries.NONE), new TreeSet<>())));
+        stack.put("environment", new Value.Later(new Source("thing.a.map", Entries.NONE), new TreeSet<>()));
 
         stack.resources();
 

@@ -50,7 +50,7 @@ final class BlockDraft {
             stack.unsupportedKeys().report(path + "." + key, NOT_SUPPORTED, keyLocation);
         } else {
             AttributeConversion.convert(
-                            stack.variables().marks().restore(value),
+                            stack.variables().unknowns().restore(value),
                             attribute.get().type(),
                             path + "." + key,
                             keyLocation,

@@ -5,9 +5,11 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.ComposeMerger;
 import io.skep.swarm.compose.DeployDifferences;
+import io.skep.swarm.compose.UnknownMarks;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A Compose service that is being converted to a {@code service} block.
@@ -48,6 +50,12 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
         if (source.has(key)) {
             target.put(attribute, Values.textEntries(ComposeMerger.strings(source, key)), path, source.keyRange(key));
         }
+    }
+
+    /** Applies a function to a text or, if the text is unknown until apply, an expression that does the same to {@code %s}. */
+    String convertText(String text, UnaryOperator<String> function, String expression) {
+        UnknownMarks unknowns = stack.variables().unknowns();
+        return unknowns.variableIn(text).isEmpty() ? function.apply(text) : unknowns.compute(expression, text);
     }
 
     /** Returns the source location of a key of the service. */

@@ -9,6 +9,7 @@ import io.skep.swarm.compose.ComposeReader;
 import io.skep.swarm.compose.EnvFile;
 import io.skep.swarm.compose.ShellWords;
 import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.UnknownMarks;
 import io.skep.swarm.compose.yaml.YamlNode;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
@@ -48,7 +49,14 @@ final class ContainerConverter {
     }
 
     private static void convertCommand(ComposeService service, String key, String attribute) {
+        UnknownMarks unknowns = service.stack().variables().unknowns();
         service.definition().get(key).ifPresent(value -> {
+            String line = YamlNode.text(value).orElse("");
+            if (unknowns.variableIn(line).isPresent() && ShellWords.split(line).isPresent()) {
+                Value words = Values.text(unknowns.compute(ShellWords.EXPRESSION, line));
+                service.draft().put(attribute, words, key, service.location(key));
+                return;
+            }
             YamlNode.text(value)
                     .map(text -> splitCommand(service, text, value.range()))
                     .orElseGet(() -> Optional.of(YamlNode.texts(value)))
@@ -108,7 +116,10 @@ final class ContainerConverter {
     private static void convertExtraHosts(ComposeService service) {
         service.definition().get("extra_hosts").ifPresent(value -> {
             List<String> hosts = YamlNode.texts(ComposeMerger.toHostList(value)).stream()
-                    .map(host -> host.replaceFirst(":\\[(.+)]$", ":$1"))
+                    .map(host -> service.convertText(
+                            host,
+                            text -> text.replaceFirst(":\\[(.+)]$", ":$1"),
+                            "replace(%s, \"/:[[](.+)]$/\", \":$1\")"))
                     .toList();
             service.draft().put("hosts", Values.texts(hosts), "extra_hosts", service.location("extra_hosts"));
         });

@@ -104,6 +104,15 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
                 : stack.variables().value(name);
         if (value.isEmpty()) {
             reportError("takes its content from the variable " + name + ", which is not set.", keyLocation);
+        } else if (kind == ContentKind.SECRET
+                && value.get() instanceof Value.Later
+                && stack.variables().isFromFile(name)) {
+            reportError(
+                    "takes its content from the variable " + name
+                            + ", which .env builds from a value that is known only"
+                            + " after apply, so plans would store the rest of it. Set " + name
+                            + " in the stack's environment.",
+                    keyLocation);
         }
         return value;
     }

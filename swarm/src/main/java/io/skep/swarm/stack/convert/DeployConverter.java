@@ -102,8 +102,9 @@ final class DeployConverter {
     private static void convertPlacement(ComposeService service, Mapping placement) {
         BlockDraft draft = service.draft();
         if (placement.has("constraints")) {
-            List<String> constraints =
-                    placement.texts("constraints").stream().map(String::strip).toList();
+            List<String> constraints = placement.texts("constraints").stream()
+                    .map(text -> service.convertText(text, String::strip, "trimspace(%s)"))
+                    .toList();
             draft.put(
                     "constraints",
                     Values.texts(constraints),

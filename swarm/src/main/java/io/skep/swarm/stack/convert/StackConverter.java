@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.build.ImageBlock;
@@ -167,9 +168,11 @@ public record StackConverter(StackModel stack, EvaluatedBlock stackBlock, StackS
         // Nodes wait for their images, so an image must not wait for what the stack needs in the swarm.
         SortedSet<Address> dependencies = new TreeSet<>(stackBlock.dependencies());
         dependencies.removeIf(dependency -> !dependency.is(Kinds.ARCHIVE));
+        Entries body = BuildConverter.convert(service, spec, directory.isEmpty() ? "." : directory);
+        OpaqueValues.origins(List.of(body)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
         EvaluatedBlock evaluated = new EvaluatedBlock(
                 stack.names().address(ImageType.KIND, service.name()),
-                BuildConverter.convert(service, spec, directory.isEmpty() ? "." : directory),
+                body,
                 new TreeMap<>(),
                 dependencies,
                 service.location("build"),
