@@ -45,9 +45,10 @@ public record ChangeSetting(
         Address address, Entries spec, boolean remove, List<String> dropped, List<String> markers, boolean rolling)
         implements Step {
 
-    /** The fields that a step adds to the spec. All but the first are components of {@link SettingIntent}. */
+    /** The fields that a step adds to the spec. All but the first two are components of {@link SettingIntent}. */
     static final String LOSES_CONTENT = "loses_content";
 
+    static final String SKIPS_DRAIN = "skips_drain";
     static final String KEPT = "kept";
     static final String ARRIVING = "arriving";
     static final String DIFFERS = "differs";
@@ -81,6 +82,11 @@ public record ChangeSetting(
     /** Returns whether this is a removal that may delete content that skep did not write. */
     public boolean losesContent() {
         return spec.entries().containsKey(LOSES_CONTENT);
+    }
+
+    /** Returns whether the host's engine may stop or restart along with a unit, although no step drains its node. */
+    public boolean skipsDrain() {
+        return spec.entries().containsKey(SKIPS_DRAIN);
     }
 
     private SettingKind kind() {

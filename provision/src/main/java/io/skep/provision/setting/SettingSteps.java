@@ -125,7 +125,16 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         List<String> markers = reboots
                 ? List.of(RestartForSettings.REBOOT)
                 : controls.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();
-        Step change = new ChangeSetting(address, spec, remove, dropped, markers, isInUse(host));
+        ChangeSetting change = new ChangeSetting(address, spec, remove, dropped, markers, isInUse(host));
+        if (skipsDrain(change)) {
+            change = new ChangeSetting(
+                    address,
+                    spec.with(ChangeSetting.SKIPS_DRAIN, Values.bool(true)),
+                    remove,
+                    dropped,
+                    markers,
+                    change.rolling());
+        }
         if (remove && !markers.isEmpty() && context.change(host.engine()) instanceof Change.Create) {
             // The steps of a new engine know only the blocks that remain.
             return List.of(change, new RestartForSettings(address, host, Entries.NONE, true));
@@ -133,6 +142,17 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         return reboots && !hasEngine
                 ? List.of(change, new RestartForSettings(address, host, Entries.NONE, false))
                 : List.of(change);
+    }
+
+    private boolean skipsDrain(ChangeSetting step) {
+        boolean isRead = step.remove()
+                || context.survey(SettingReadings.class)
+                        .filter(readings -> readings.desired().containsKey(step.address()))
+                        .isPresent();
+        return reading(step.address().withoutDeposedSuffix())
+                .filter(reading -> isRead && step.rolling() && reading.facts().has("follower"))
+                .filter(reading -> step.rehearse(reading).skipsDrain())
+                .isPresent();
     }
 
     /** Returns false for a host that this plan sets up, where a mistake interrupts nothing. */

@@ -16,6 +16,12 @@ public final class StubPlanContext implements PlanContext {
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
     private final TreeMap<Address, Change> changes = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
+    private Optional<Record> survey = Optional.empty();
+
+    public StubPlanContext withSurvey(Record result) {
+        survey = Optional.of(result);
+        return this;
+    }
 
     public StubPlanContext withObserved(Address address, Observed state) {
         observed.put(address, state);
@@ -30,6 +36,11 @@ public final class StubPlanContext implements PlanContext {
     StubPlanContext withInterrupted(Address address) {
         begun.add(address);
         return this;
+    }
+
+    @Override
+    public <T extends Record> Optional<T> survey(Class<T> type) {
+        return survey.filter(type::isInstance).map(type::cast);
     }
 
     @Override

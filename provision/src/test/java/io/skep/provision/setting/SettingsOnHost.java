@@ -25,6 +25,7 @@ import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.setting.SettingReadings.Question;
+import io.skep.provision.setting.SettingReadings.Reading;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingChange.Warning;
 import io.skep.provision.setting.core.SettingFacts;
@@ -96,6 +97,19 @@ public final class SettingsOnHost implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** Returns the step of a new setting in a plan that has read the host. */
+    ChangeSetting step(Resource setting) throws Exception {
+        Question question = question(setting);
+        SettingFacts facts = facts(question);
+        SettingReadings readings = new SettingReadings(
+                Map.of(),
+                Map.of(setting.address(), facts),
+                Map.of(setting.address(), new Reading(facts, question.intent(), false, List.of())));
+        return (ChangeSetting) new SettingSteps(question.kind(), new StubPlanContext().withSurvey(readings))
+                .configuration(setting.address(), setting.spec())
+                .getFirst();
+    }
+
     /** Runs a command without confirming its trial, as a run does that is killed right after it. */
     String send(Command command) throws Exception {
         return context.connect(HOST).run(command).stdout();
@@ -158,15 +172,20 @@ public final class SettingsOnHost implements AutoCloseable {
 
     /** Applies a setting, and checks that nothing differs afterward. */
     public void apply(Resource setting) throws Exception {
+        applyUnchecked(setting);
+        assertThat(differences(setting))
+                .as("differences of %s after apply", setting.address())
+                .isEmpty();
+    }
+
+    /** For a setting with ignored fields, which go on differing. */
+    void applyUnchecked(Resource setting) throws Exception {
         Observed before = read(setting);
         run(type(setting)
                 .createSteps(
                         new Change.Create(setting.address(), setting.spec(), false),
                         new StubPlanContext().withObserved(setting.address(), before)));
         stored.put(setting.address(), setting.spec());
-        assertThat(differences(setting))
-                .as("differences of %s after apply", setting.address())
-                .isEmpty();
     }
 
     public void remove(Resource setting) throws Exception {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What applying a plan does to a running cluster, derived from the plan's steps, their order and its forecast
@@ -58,10 +59,12 @@ public record PlanImpact(
         List<List<Drain>> drains = DrainOrder.of(index);
         Set<Address> drained =
                 drains.stream().flatMap(List::stream).map(Drain::node).collect(Collectors.toSet());
-        List<Address> undrained = plan.steps().stream()
+        Stream<Address> changed = plan.steps().stream()
                 .map(step -> step.step().address())
                 .filter(address -> index.interruptsEngine(address) && !drained.contains(address.node()))
-                .map(address -> address.host())
+                .map(address -> address.host());
+        List<Address> undrained = Stream.concat(
+                        changed, plan.steps().stream().flatMap(step -> PlanIndex.interruptedBy(step).stream()))
                 .distinct()
                 .sorted()
                 .toList();

@@ -13,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.setting.ChangeSetting;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.EngineOutage;
 import java.util.HashMap;
@@ -106,6 +107,13 @@ final class PlanIndex implements PlanContext {
     /** Returns the step itself, or the one that it wraps if it destroys a deposed instance. */
     static Step unwrap(PlannedStep planned) {
         return planned.step() instanceof DeposedStep deposed ? deposed.step() : planned.step();
+    }
+
+    /** Returns the host whose engine a step interrupts by way of a unit, with no change of the engine. */
+    static Optional<Address> interruptedBy(PlannedStep planned) {
+        return unwrap(planned) instanceof ChangeSetting setting && setting.skipsDrain()
+                ? Optional.of(setting.target())
+                : Optional.empty();
     }
 
     static boolean isManager(Entries node) {

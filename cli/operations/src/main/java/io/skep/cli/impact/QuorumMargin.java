@@ -50,7 +50,9 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         QuorumMargin result = new QuorumMargin(before, before, Optional.empty());
         for (PlannedStep planned : index.plan().steps()) {
             Address address = planned.step().address();
-            Address node = address.node();
+            Optional<Address> interrupted = PlanIndex.interruptedBy(planned);
+            boolean interrupts = interrupted.isPresent() || index.interruptsEngine(address);
+            Address node = interrupted.orElse(address).node();
             switch (PlanIndex.unwrap(planned)) {
                 case JoinNode join
                 when PlanIndex.isManager(join.spec()) -> {
@@ -61,7 +63,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                 case DemoteNode _ -> managers.remove(node);
                 case UnlockNode _, CheckUpgraded _ -> down.remove(node);
                 default -> {
-                    if (index.interruptsEngine(address)) {
+                    if (interrupts) {
                         down.add(node);
                     }
                 }
@@ -71,9 +73,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
                 result =
                         new QuorumMargin(before, now, Optional.of(planned.step().title()));
             }
-            if (planned.completesChange()
-                    && (index.interruptsEngine(address) || isStopped(index, address))
-                    && !isDown(index, node)) {
+            if (planned.completesChange() && (interrupts || isStopped(index, address)) && !isDown(index, node)) {
                 down.remove(node);
             }
         }

@@ -19,6 +19,9 @@ public record ClaimedFile(String record, String path) {
     private static final String WRITTEN = "written";
     private static final String SHARED = "shared";
 
+    /** Marks a path that was a package's already when skep found no file there. */
+    private static final String PACKAGED = "packaged";
+
     /** Returns the claim of a file, a link or a download. They share the record, so a path passes between them as it is. */
     public static ClaimedFile at(String path) {
         return new ClaimedFile("file/" + SettingScript.digest(path), path);
@@ -27,15 +30,19 @@ public record ClaimedFile(String record, String path) {
     /** What belongs to another program may be secret, so it stays on the host. A block that is gone cannot say whose it is. */
     public void query(SettingScript script, SettingIntent intent, Optional<byte[]> content) {
         if (intent.keeps(CONTENT) || intent.phase() == Phase.LEAVING || intent.phase() == Phase.APPLY) {
-            query(script);
+            query(script, intent);
         } else {
             script.run("say_content", path, content.map(HostFile::fingerprintOf));
             queryPlace(script);
         }
     }
 
-    public void query(SettingScript script) {
+    public void query(SettingScript script, SettingIntent intent) {
         script.run("say_fingerprint", path);
+        // A package manager is too slow to ask in every refresh.
+        if (intent.phase() == Phase.LEAVING || intent.phase() == Phase.APPLY) {
+            script.run("say_packaged", path, record);
+        }
         queryPlace(script);
     }
 
@@ -77,7 +84,7 @@ public record ClaimedFile(String record, String path) {
         if (!other.has(CLAIMED) || isClaimed(change) || !change.checkAlone(other)) {
             return false;
         }
-        Stream.of(EARLIER, WRITTEN, SHARED, CLAIMED)
+        Stream.of(EARLIER, WRITTEN, SHARED, PACKAGED, CLAIMED)
                 .forEach(note -> change.record(record).take(other, note));
         return true;
     }
@@ -108,6 +115,7 @@ public record ClaimedFile(String record, String path) {
         notes.notePlace(path, place(change));
         if (!notes.has(CLAIMED)) {
             file.ifPresent(_ -> notes.putOnHost(EARLIER, "keep_file", path, record));
+            change.facts().first("packaged", path).ifPresent(_ -> notes.put(PACKAGED));
             notes.put(CLAIMED);
         } else if (hasWritten(notes) && !notes.has(WRITTEN)) {
             notes.put(WRITTEN);
@@ -201,20 +209,29 @@ public record ClaimedFile(String record, String path) {
         boolean isWritten = HostFile.fingerprintOf(file).equals(notes.text(WRITTEN));
         boolean isShared =
                 notes.has(SHARED) || isKept(change) || notes.text(WRITTEN).equals(HostFile.NONE);
-
-        boolean stays = (isFormer && file.isEmpty() && !isWritten)
+        // Empty if the package has put no version of its own beside the file.
+        Optional<String> packaged =
+                change.facts().first("packaged", path).filter(_ -> file.isPresent() && !notes.has(PACKAGED));
+        boolean isPackages = packaged.equals(Optional.of(""));
+        boolean stays = isPackages
+                || (isFormer && file.isEmpty() && !isWritten)
                 || (isShared && !isWritten && (file.isPresent() || !hasWritten(notes)))
                 || file.filter(found -> !found.isRegular() && !found.isLink()).isPresent();
         if (stays) {
-            change.tell("the file stays, because skep did not write its content");
+            change.tell("the file stays, because "
+                    + (isPackages ? "it has become a package's" : "skep did not write its content"));
             file.filter(HostFile::isRegular).ifPresent(found -> restoreOwner(change, found));
             if (notes.has(EARLIER) && hasWritten(notes)) {
                 change.tell("the earlier file is kept in " + UndoRecord.STORE + record + ".earlier.*");
                 change.run("spare_file", path, record);
             }
         } else {
+            packaged.ifPresent(version -> notes.putOnHost(EARLIER, "keep_file", version, record));
             if (notes.has(EARLIER)) {
-                change.tell("the earlier file is restored");
+                change.tell(
+                        packaged.isPresent()
+                                ? "its package's version takes its place"
+                                : "the earlier file is restored");
                 change.guard().touches(path);
                 change.run("restore_file", path, record);
             } else if (file.isPresent()) {
@@ -225,7 +242,7 @@ public record ClaimedFile(String record, String path) {
                 change.lose("any changes made to its content on the host are lost");
             }
         }
-        Stream.of(CLAIMED, EARLIER, WRITTEN, SHARED).forEach(notes::remove);
+        Stream.of(CLAIMED, EARLIER, WRITTEN, SHARED, PACKAGED).forEach(notes::remove);
         return !stays;
     }
 

@@ -39,6 +39,7 @@ public final class SettingChange {
     private final SequencedSet<String> effects = new LinkedHashSet<>();
     private boolean loses;
     private boolean acts;
+    private boolean skipsDrain;
 
     private SettingChange(
             Address address, Setting setting, SettingControls controls, SettingFacts facts, SettingIntent intent) {
@@ -69,9 +70,11 @@ public final class SettingChange {
         }
         if (change.acts) {
             controls.notified().stream()
-                    .filter(unit -> controls.restart().stream()
-                            .map(SettingControls::unit)
-                            .anyMatch(unit::equals))
+                    // One that cannot reload restarts instead.
+                    .filter(unit -> !facts.has("reloads", unit)
+                            || controls.restart().stream()
+                                    .map(SettingControls::unit)
+                                    .anyMatch(unit::equals))
                     .forEach(unit -> change.interrupts(unit, "restart"));
             change.guard.notifies(controls.notified()).ifPresent(change.warnings::add);
         }
@@ -236,10 +239,10 @@ public final class SettingChange {
         List<String> followers = facts.all("follower", unit);
         followers.forEach(guard::controls);
         if (followers.stream().anyMatch(SettingControls::isEngineUnit) && !controls.interruptsEngine()) {
+            skipsDrain = true;
             warn(
                     "Change interrupts the engine without a drain",
-                    "systemd passes the " + verb + " of " + unit
-                            + " on to Docker Engine, which ends the node's tasks, although the plan's impact does not say so.",
+                    "systemd passes the " + verb + " of " + unit + " on to Docker Engine, which ends the node's tasks.",
                     "Add restart = [\"docker.service\"] to the block, which drains the node first.");
         } else if (!followers.isEmpty()) {
             warn(
@@ -293,6 +296,11 @@ public final class SettingChange {
 
     public List<String> effects() {
         return List.copyOf(effects);
+    }
+
+    /** Returns whether the engine stops or restarts along with a unit, although the block does not ask for a drain. */
+    public boolean skipsDrain() {
+        return skipsDrain;
     }
 
     public boolean losesContent() {

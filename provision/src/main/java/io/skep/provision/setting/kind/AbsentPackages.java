@@ -82,9 +82,7 @@ record AbsentPackages(List<String> names) implements Setting {
                 .toList();
         script.run("say_packages", all);
         all.forEach(name -> script.record(automaticRecord(name)).record(record(name + PackageSetting.HOLD)));
-        if (names.stream().anyMatch(NETWORK::containsKey)) {
-            LockoutGuard.NETWORK_UNITS.forEach(script::unit);
-        }
+        queryAccess(script, names);
         if (intent.phase() == SettingIntent.Phase.PLAN) {
             script.run("say_dependents", SettingScript.digest(names.toString()), names);
         }
@@ -107,7 +105,7 @@ record AbsentPackages(List<String> names) implements Setting {
                 .filter(name ->
                         !change.record(record(name + PackageSetting.HOLD)).exists())
                 .forEach(name -> change.refuse(name + " is held"));
-        checkBoot(change, installed);
+        guardAccess(change, installed);
         List<String> dependents = facts.all("dependent", SettingScript.digest(names.toString()));
         if (!dependents.isEmpty()) {
             change.warn(
@@ -122,17 +120,23 @@ record AbsentPackages(List<String> names) implements Setting {
                                 with(facts, "automatic", installed).stream().map(this::automaticRecord))
                         .toList(),
                 "keep_records");
-        if (!installed.isEmpty()) {
-            change.guard().requireTrial();
-        }
         runFor(change, with(facts, "automatic", installed), "undo", "mark_packages", "auto");
         runFor(change, installed, "undo", "reinstall");
         runFor(change, installed, "remove_packages");
         remove(change);
     }
 
-    /** The host keeps its addresses and its kernel until then, so the trial passes. */
-    private static void checkBoot(SettingChange change, List<String> installed) {
+    static void queryAccess(SettingScript script, List<String> going) {
+        if (going.stream().anyMatch(NETWORK::containsKey)) {
+            LockoutGuard.NETWORK_UNITS.forEach(script::unit);
+        }
+    }
+
+    /** Puts an uninstallation on trial. That passes without what only a boot needs, because the host keeps its addresses and kernel. */
+    static void guardAccess(SettingChange change, List<String> installed) {
+        if (!installed.isEmpty()) {
+            change.guard().requireTrial();
+        }
         List<String> enabled = LockoutGuard.NETWORK_UNITS.stream()
                 .filter(unit ->
                         change.facts().unit(unit).boots() || change.facts().has("runtime", unit))

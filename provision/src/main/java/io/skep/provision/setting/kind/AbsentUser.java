@@ -19,6 +19,9 @@ record AbsentUser(Optional<String> name) implements Setting {
     private static final String SAVED = "uid";
     private static final String GROUPS = "groups";
 
+    /** After a crash, tells an account that is half restored from one that others have created again. */
+    private static final String RETURNING = "returning";
+
     private String user() {
         return name.orElseThrow();
     }
@@ -83,6 +86,7 @@ record AbsentUser(Optional<String> name) implements Setting {
             change.guard().requireTrial();
             accounts.retire(change, user(), account.uid(), account.gid());
             change.run("delete_user", user());
+            record.remove(RETURNING);
             accounts.group(user()).ifPresent(group -> change.run("add_group", user(), group.gid()));
         });
     }
@@ -91,7 +95,9 @@ record AbsentUser(Optional<String> name) implements Setting {
     public void remove(SettingChange change) {
         HostAccounts accounts = new HostAccounts(change.facts());
         UndoRecord record = change.record();
-        if (record.has(SAVED) && accounts.user(user()).isEmpty()) {
+        if (record.has(RETURNING) && accounts.user(user()).isPresent()) {
+            restore(change, accounts);
+        } else if (record.has(SAVED) && accounts.user(user()).isEmpty()) {
             accounts.user(Long.parseLong(record.text(SAVED)))
                     .ifPresentOrElse(
                             other -> change.tell("the account stays away, because " + other.name() + " has its UID"),
@@ -106,7 +112,8 @@ record AbsentUser(Optional<String> name) implements Setting {
                 "Account comes back",
                 user() + " can log in again once the block is gone.",
                 "To keep it away, keep the block, or replace it with a removed block that has destroy = false.");
-        change.run("restore_account", change.record().name());
+        change.record().put(RETURNING);
+        change.run("restore_account", user(), change.record().name());
         change.record().lines(GROUPS).stream()
                 .filter(group -> accounts.group(group).isPresent())
                 .forEach(group -> change.run("join_group", user(), group));

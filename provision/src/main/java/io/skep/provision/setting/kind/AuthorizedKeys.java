@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record AuthorizedKeys(String home, HostText text, boolean isLinked) {
 
     private static final Pattern KEY =
-            Pattern.compile("(?s)(?:(.*) )??(?:ssh-|ecdsa-|sk-)\\S+\\s+(AAAA[A-Za-z0-9+/]{20,}=*)(?:\\s.*)?");
+            Pattern.compile("(?s)(?:(.*)\\s)??(?:ssh-|ecdsa-|sk-)\\S+\\s+(AAAA[A-Za-z0-9+/]{20,}=*)(?:\\s.*)?");
     private static final String NAMED = "keys";
     private static final String ADDED = "added-keys";
     private static final String REPLACED = "replaced-keys";
@@ -80,6 +80,10 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
 
     /** Returns the lines that concern a block. In an account that skep created, all do. */
     List<String> observe(List<String> stored, List<String> desired, boolean created) {
+        if (isLinked && desired.isEmpty()) {
+            // They may still be at the link's end, of which the plan of their removal must warn.
+            return lines(stored);
+        }
         List<String> bodies = desired.stream().map(AuthorizedKeys::body).toList();
         return present().stream()
                 .filter(line -> created
@@ -117,6 +121,12 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
             // Root must not follow a link that the user controls.
             if (!keys.isEmpty()) {
                 change.refuse(home + "/.ssh or its authorized_keys is a link");
+            } else if (!named.isEmpty()) {
+                change.warn(
+                        "Keys are not revoked",
+                        home + "/.ssh or its authorized_keys is a link, which skep does not follow.",
+                        "Take them away with a line block on its target that has absent = true.");
+                record.putOwn(NAMED, change.intent(), keys);
             }
             return;
         }
@@ -191,6 +201,9 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
     /** Takes away what skep added. A line that it replaced returns, unless someone has revoked the key since. */
     void restore(SettingChange change) {
         UndoRecord record = change.record();
+        if (isLinked && !record.lines(ADDED).isEmpty()) {
+            change.tell("its keys stay, because they are behind a link");
+        }
         if (isLinked || text.file().isEmpty()) {
             return;
         }

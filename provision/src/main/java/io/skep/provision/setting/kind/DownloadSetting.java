@@ -75,7 +75,7 @@ record DownloadSetting(
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        file().query(script);
+        file().query(script, intent);
         ownership().query(script, file().path());
         script.program("curl").program("wget");
     }

@@ -90,7 +90,7 @@ public record FileSetting(
 
         @Override
         public void query(SettingScript script, SettingIntent intent) {
-            ClaimedFile.at(path.orElseThrow()).query(script);
+            ClaimedFile.at(path.orElseThrow()).query(script, intent);
         }
 
         @Override

@@ -7,6 +7,8 @@ import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.UndoRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The lines of {@code /etc/fstab} for one mount point or swap file. A record has the note {@code fstab} with those that were there
@@ -59,13 +61,20 @@ record FstabEntry(HostText text, List<Integer> indexes) {
         return !indexes.isEmpty() && lines().equals(record.lines(ENTRY));
     }
 
+    /** What the host's line has already is not sent, because it may hold a password that the block does not. */
     void set(SettingChange change, UndoRecord record, String entry) {
         keepEarlier(record);
-        if (!lines().equals(List.of(entry))) {
+        if (indexes.isEmpty()) {
             record.put(ENTRY, entry);
             writeRecorded(change, record);
+        } else if (!lines().equals(List.of(entry))) {
+            String news = IntStream.range(0, entry.strip().split("\\s+", -1).length)
+                    .mapToObj(index ->
+                            field(entry, index).equals(field(lines().getLast(), index)) ? "#" : field(entry, index))
+                    .collect(Collectors.joining(" "));
+            record.putOnHost(ENTRY, "keep_fields", text.path(), indexes.getLast() + 1, record.path(ENTRY), news);
+            writeRecorded(change, record);
         } else if (!isRecorded(record)) {
-            // The line may hold a password that the block does not.
             text.keep(record, ENTRY, indexes);
         }
     }

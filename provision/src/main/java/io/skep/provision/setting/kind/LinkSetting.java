@@ -52,7 +52,7 @@ record LinkSetting(Optional<String> path, Optional<String> target) implements Se
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        file().query(script);
+        file().query(script, intent);
         FileOwner.UNCHANGED.query(script, file().path());
         destination().ifPresent(there -> script.run("say_file", there));
     }

@@ -174,7 +174,7 @@ public record MountSetting(
             String found = effective(FstabEntry.field(line, 3));
             seen.setText(
                     OPTIONS,
-                    found.replaceAll("((pass\\w*|secret)=|%)[^,]*", "$1(hidden)"),
+                    found.replaceAll("((pass|secret|token|key)\\w*=|%)[^,]*", "$1(hidden)"),
                     given -> effective(given).equals(found));
             if (added(facts).endsWith(PATIENCE) && fstab.isRecorded(record) && !line.contains(PATIENCE)) {
                 seen.willBe(WAITS_FOR_SERVER);
@@ -317,7 +317,8 @@ public record MountSetting(
         }
         if (mounted.isEmpty() || detaches) {
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
-        } else if (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted))) {
+        } else if (!change.keeps(OPTIONS)
+                && (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted)))) {
             remount(change, mounted.get(), wanted);
             warnOfFixedOptions(change, FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3), wanted);
         }
@@ -358,6 +359,7 @@ public record MountSetting(
                                     .anyMatch(line -> isBind(FstabEntry.field(line, 3)))
                     ? "bind,"
                     : "";
+            change.guard().touches(point());
             change.run(
                     "remount",
                     point(),

@@ -151,6 +151,7 @@ public record PackageSetting(
                 .distinct()
                 .toList();
         script.run("say_packages", all);
+        AbsentPackages.queryAccess(script, intent.dropped());
         all.forEach(name -> script.record(record(name + AUTOMATIC)));
         programOf(block).ifPresent(program -> script.run("say_provided", program, repository.isEmpty()));
         repository.ifPresent(given -> PackageRepository.query(script, given.claim(), given.keyName()));
@@ -282,6 +283,7 @@ public record PackageSetting(
                 change.run("mark_packages", "auto", name);
             }
         }
+        AbsentPackages.guardAccess(change, unwanted);
         runFor(change, unwanted, "remove_unneeded");
         for (String name : plain(claims)) {
             change.record(record(name)).close();

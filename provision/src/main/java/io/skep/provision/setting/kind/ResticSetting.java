@@ -78,7 +78,7 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        BINARY.query(script);
+        BINARY.query(script, intent);
         script.run("say_restic", PATH, file().sha256());
     }
 

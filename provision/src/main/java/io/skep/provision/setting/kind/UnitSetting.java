@@ -174,7 +174,7 @@ public record UnitSetting(
             if (hasContent()) {
                 file.query(script, intent, bytes());
             } else {
-                file.query(script);
+                file.query(script, intent);
             }
         }
     }

@@ -90,6 +90,13 @@ say_place() {
 # say_former RECORD FUNCTION: reports the file that a record's path led to.
 say_former() { [ ! -s "$store/$1/place" ] || "$2" "$(cat "$store/$1/place")"; }
 
+# say_packaged PATH RECORD: reports a package's path where skep found no file, with the version that the package has put beside it.
+say_packaged() {
+    if exists "$store/$2/earlier" || { exists "$1" && [ ! -e "$store/$2/claimed" ]; }; then return; fi
+    for each in dpkg-dist ucf-dist rpmnew apk-new pacnew; do [ ! -f "$1.$each" ] || say_of packaged "$1" "$1.$each"; done
+    if { dpkg-query -S "$1" || rpm -qf "$1" || apk info -W "$1" || pacman -Qo "$1"; } > /dev/null 2>&1; then say_of packaged "$1"; fi
+}
+
 # Reports the nearest ancestor that exists.
 say_parent() {
     parent=${1%/*}
@@ -124,7 +131,7 @@ unit_state() {
         if systemctl cat -- "$1" > /dev/null 2>&1; then loaded=true; fi
         if [ "$(readlink "/etc/systemd/system/$1")" = /dev/null ]; then loaded=true masked=true; fi ;;
     systemd:*)
-        shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p Type -p RemainAfterExit -- "$1")
+        shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p Type -p RemainAfterExit -p CanReload -- "$1")
         listed LoadState=not-found "$shown" || loaded=true
         if listed LoadState=masked "$shown"; then masked=true; fi
         case $shown in *ActiveState=active* | *ActiveState=reloading*) active=true ;; *ActiveState=failed* | *ActiveState=activating*) failed=true ;; esac
@@ -143,7 +150,8 @@ say_unit() {
     say_of unit "$1" "$loaded $active $boots $masked $fixed $brief"
     if $runtime; then say_of runtime "$1"; fi
     if $masked && [ -n "$(find /etc/systemd/system -path "*.wants/$1")" ]; then say_of wanted "$1"; fi
-    if $active; then for each in $(followers "$1"); do say_of follower "$1" "$each"; done; fi
+    if listed CanReload=yes "${shown-}"; then say_of reloads "$1"; fi
+    if $active || $failed; then for each in $(followers "$1"); do say_of follower "$1" "$each"; done; fi
 }
 # Prints the running units that stop or restart with a unit.
 followers() {
@@ -151,7 +159,8 @@ followers() {
     next=$1 reached=$1
     while [ -n "$next" ]; do
         # shellcheck disable=SC2086
-        found=$(systemctl show -p RequiredBy -p BoundBy -p ConsistsOf -- $next | sed 's/^[A-Za-z]*=//' | tr ' ' '\n')
+        found=$(systemctl show -p RequiredBy -p RequisiteOf -p BoundBy -p ConsistsOf -p PropagatesStopTo -- $next |
+            sed 's/^[A-Za-z]*=//' | tr ' ' '\n')
         next=
         for each in $found; do
             if ! listed "$each" "$reached" && systemctl is-active --quiet -- "$each"; then

@@ -110,6 +110,14 @@ keep_lines() {
     save_note "$3"
 }
 
+# keep_fields PATH NUMBER NOTE LINE: notes a line, in which the field "#" stands for the same field of the file's line.
+keep_fields() {
+    LINE=$4 awk -v wanted="$2" 'NR == wanted { split($0, old); $0 = ENVIRON["LINE"]
+        for (i = 1; i <= NF; i++) if ($i == "#") $i = old[i]
+        print }' "$1" > "$trial/note"
+    save_note "$3"
+}
+
 # set_owner PATH OWNER GROUP MODE. A mode has five digits, because chmod otherwise keeps a directory's setgid bit.
 set_owner() {
     undo chmod "$(stat -c 0%04a "$1")" "$1"

@@ -47,7 +47,12 @@ quietly() {
 settle() {
     umask 022
     mkdir -p "$store" "$run/due" && chmod 700 "$store" "$run" && exec 9> "$run/lock" && flock 9 || exit 1
-    if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; elif [ -e "$trial" ]; then finish; fi
+    if [ -e "$trial/armed" ]; then sh "$trial/revert" revert || :; fi
+    if [ -u "$trial" ]; then
+        keep_trial || die "cannot move $trial aside, so nothing was changed; is the disk full?"
+    elif [ -e "$trial" ]; then
+        finish
+    fi
 }
 
 revise() { echo "$(date +%s)-$$" > "$run/revision"; }
@@ -95,26 +100,29 @@ play() {
 backward() { [ ! -e "$trial/$1" ] || sed '1!G;h;$!d' "$trial/$1"; }
 
 # The records return only if the host has, because they are all that can still restore it otherwise.
+# Until then the setuid bit, which a full disk has room for, keeps `settle` from deleting the earlier files.
 revert() {
+    chmod u+s "$trial"
     revise
     play "$(backward tidy)" > /dev/null
     play "$(backward undo)"
     whole=$?
     [ $whole != 0 ] || { play "$(backward records)"; whole=$?; }
     # After a power cut, the boot reverts again, and must find only the units left to do.
-    if [ $whole = 0 ]; then sync "$store"; rm -f "$trial/undo" "$trial/records"; sync "$trial"; fi
+    if [ $whole = 0 ]; then sync "$store"; rm -f "$trial/undo" "$trial/records"; chmod u-s "$trial"; sync "$trial"; fi
     play "$(sort -u "$trial/before-units" 2> /dev/null; cat "$trial/after" 2> /dev/null)"
     working=$?
-    if [ $whole != 0 ]; then
-        kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
-        # shellcheck disable=SC2086
-        rm -f "$trial/armed" $boot_hooks "$log"
-        mv "$trial" "$kept" && say kept "$kept"
-        return 4
-    fi
+    [ $whole = 0 ] || { keep_trial; return 4; }
     finish
     say undone
     [ $working = 0 ] || return 4
+}
+
+keep_trial() {
+    kept=$store/undo-failed.$(date +%Y%m%d)-$(cat "$trial/armed" 2> /dev/null || echo "$(date +%s)-$$")
+    # shellcheck disable=SC2086
+    rm -f "$trial/armed" $boot_hooks "$log"
+    mv "$trial" "$kept" && say kept "$kept"
 }
 
 finish() {

@@ -92,7 +92,7 @@ leave_group() {
     if has gpasswd; then gpasswd -d "$1" "$2" > /dev/null; else delgroup "$1" "$2"; fi
 }
 
-# keep_account NAME RECORD and restore_account RECORD. The password's hash stays on the host.
+# keep_account NAME RECORD and restore_account NAME RECORD. The password's hash stays on the host.
 keep_account() {
     for database in passwd shadow subuid subgid; do
         [ -e /etc/$database ] || continue
@@ -103,6 +103,8 @@ keep_account() {
 restore_account() {
     edit_accounts
     for database in passwd shadow subuid subgid; do
-        [ ! -s "$store/$1/private-$database" ] || splice /etc/$database '' "$1/private-$database"
+        [ -s "$store/$2/private-$database" ] || continue
+        # An interrupted attempt may have left lines.
+        splice /etc/$database "$(NAME=$1 awk -F : '$1 == ENVIRON["NAME"] { printf "%d ", NR }' /etc/$database)" "$2/private-$database"
     done
 }

@@ -40,10 +40,11 @@ say_virtual() {
     [ $# = 0 ] || say_each virtual "$(virtual_names "$@")"
 }
 
-# Prints the other packages that would change if these went.
+# Prints the other packages that would change if these went. apt.conf may turn on the options that skep turns off.
 dependents() {
     case $tool in
-    apt-get) apt-get -s remove "$@" | awk '{ sub(/:.*/, "", $2) } $1 == "Remv" { print $2 } $1 == "Inst" { print $2 " (installed in its place)" }' |
+    apt-get) apt-get -s remove --no-purge --no-auto-remove "$@" |
+        awk '{ sub(/:.*/, "", $2) } $1 == "Remv" { print $2 } $1 == "Inst" { print $2 " (installed in its place)" }' |
         grep -vxF "$(printf '%s\n' "$@")" || : ;;
     apk) ;;
     pacman) pacman -Rp "$@" 2>&1 | sed -n 's/.* required by //p' ;;
@@ -145,7 +146,7 @@ refuse_virtual() {
 apt_install() {
     refuse_virtual "$@"
     # The pattern keeps apt from reading a name as a regular expression.
-    apt install --no-remove -o APT::Cmd::Pattern-Only=true "$@"
+    apt install --no-remove --no-auto-remove -o APT::Cmd::Pattern-Only=true "$@"
 }
 
 install_packages() {
@@ -176,7 +177,7 @@ remove_packages() {
     found=$(dependents "$@")
     [ -z "$found" ] || die "that would change other packages: $(printf '%s ' $found)"
     case $tool in
-    apt-get) apt remove "$@" ;;
+    apt-get) apt remove --no-purge --no-auto-remove "$@" ;;
     apk) apk --wait 600 del "$@" ;;
     pacman) pacman -R --noconfirm "$@" ;;
     *) rpm -e $(rpm -q --whatprovides "$@") ;;
@@ -185,7 +186,7 @@ remove_packages() {
 }
 # Leaves a package that another one needs, as a dependency of that one.
 remove_unneeded() {
-    lasting "uninstalled packages stay away"
+    undo reinstall "$@"
     if [ -z "$(dependents "$@")" ]; then remove_packages "$@"; return; fi
     for package; do
         is_installed "$package" || continue
