@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.provision.lab.LabHost;
+import io.skep.provision.lab.LocalCommands;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +36,10 @@ class SettingSideEffectsTest {
 
     @BeforeAll
     void startHost() throws Exception {
-        host = new SettingsOnHost(RealSettingsTest.withSamples(LabHost.start("real", directory)), directory);
+        // Its mount uses the kernel's new interface.
+        String output = LocalCommands.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", "trixie");
+        LabHost lab = LabHost.start(output.lines().toList().getLast(), "real", directory);
+        host = new SettingsOnHost(RealSettingsTest.withSamples(lab), directory);
         host.exec("""
                 echo 'deb [trusted=yes] file:/srv/sample ./' > /etc/apt/sources.list; rm -f /etc/apt/sources.list.d/*
                 apt-get -qq update
@@ -165,6 +169,39 @@ class SettingSideEffectsTest {
                 .contains("=trial ");
         assertThat(host.exec("sh /var/lib/skep/settings/trial/revert revert; grep admin/part /proc/mounts"))
                 .doesNotContain("nosuid");
+    }
+
+    private static Resource bound(String options, String... restart) {
+        return setting(
+                "mount",
+                "c",
+                "path",
+                "/mnt/bound",
+                "device",
+                "/mnt/source",
+                "type",
+                "none",
+                "options",
+                options,
+                "restart",
+                List.of(restart));
+    }
+
+    @Test
+    void a_bind_mount_loses_the_flags_that_leave_its_options() throws Exception {
+        String flags = "findmnt -no VFS-OPTIONS /mnt/bound";
+        host.exec("""
+                mkdir /mnt/source; mount -t tmpfs tmpfs /mnt/source
+                printf '[Service]\\nExecStartPre=/usr/bin/test -w /mnt/bound\\nExecStart=/bin/sleep 96\\n' > /etc/systemd/system/writer.service
+                """);
+        host.apply(bound("bind,ro,noexec,noatime"));
+        host.apply(bound("bind,nodev"));
+        assertThat(host.exec(flags)).isEqualTo("rw,nodev,relatime");
+
+        host.exec("systemctl start writer");
+        host.expectRefusal(bound("bind,ro,nosuid", "writer"), "The change was undone");
+        assertThat(host.exec(flags)).isEqualTo("rw,nodev,relatime");
+        host.remove(bound("bind,nodev"));
     }
 
     @Test

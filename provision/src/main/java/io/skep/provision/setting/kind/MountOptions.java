@@ -1,6 +1,7 @@
 package io.skep.provision.setting.kind;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,6 +11,20 @@ final class MountOptions {
 
     /** What systemd makes of {@code bg}. Otherwise it gives up on a server after 90 seconds, and the engine stays down. */
     static final String PATIENCE = ",x-systemd.mount-timeout=infinity,retry=10000";
+
+    private static final Map<String, String> OPPOSITES = Map.of(
+            "ro",
+            "rw",
+            "nosuid",
+            "suid",
+            "nodev",
+            "dev",
+            "noexec",
+            "exec",
+            "noatime",
+            "relatime",
+            "nodiratime",
+            "diratime");
 
     private MountOptions() {}
 
@@ -28,6 +43,19 @@ final class MountOptions {
 
     static boolean isBind(String options) {
         return options.matches("(.*,)?r?bind(,.*)?");
+    }
+
+    /**
+     * Returns the options that take a bind mount from some options to others. Since util-linux 2.39, its remount leaves each flag
+     * that is not named. Without {@code bind}, the options would reach the whole file system that the mount shows a part of.
+     */
+    static String rebinding(String before, String after) {
+        List<String> wanted = List.of(after.split(",", -1));
+        return Stream.of(before.split(",", -1))
+                        .filter(option -> OPPOSITES.containsKey(option) && !wanted.contains(option))
+                        .map(option -> OPPOSITES.get(option) + ",")
+                        .collect(Collectors.joining("", isBind(after) ? "" : "bind,", ""))
+                + after;
     }
 
     /** A remount neither changes the owner and mode of a file system in memory, nor resets its size. */

@@ -319,8 +319,9 @@ public record MountSetting(
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
         } else if (!change.keeps(OPTIONS)
                 && (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted)))) {
-            remount(change, mounted.get(), wanted);
-            warnOfFixedOptions(change, FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3), wanted);
+            String before = FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3);
+            remount(change, mounted.get(), before + "," + FstabEntry.field(previous, 3), wanted);
+            warnOfFixedOptions(change, before, wanted);
         }
         requireForEngine(change);
     }
@@ -346,26 +347,24 @@ public record MountSetting(
                         + (checked || (isLocal() && source.startsWith("UUID=")) ? 2 : 0));
     }
 
-    private void remount(SettingChange change, String mounted, String wanted) {
+    private void remount(SettingChange change, String mounted, String before, String wanted) {
         if (isShare()) {
             change.warn(
                     "Share keeps its options for now",
                     point() + " is mounted already, and gets its new options when it is mounted again.",
                     "Unmount it and apply again, or reboot.");
         } else {
-            // Without it, the options would reach the whole file system that the mount shows a part of.
-            String scope = isBind(options)
-                            || change.record().lines(FstabEntry.EARLIER).stream()
-                                    .anyMatch(line -> isBind(FstabEntry.field(line, 3)))
-                    ? "bind,"
-                    : "";
+            String present = FstabEntry.field(mounted, 3);
+            boolean binds = isBind(options)
+                    || change.record().lines(FstabEntry.EARLIER).stream()
+                            .anyMatch(line -> isBind(FstabEntry.field(line, 3)));
             change.guard().touches(point());
             change.run(
                     "remount",
                     point(),
                     FstabEntry.field(mounted, 0).replace("\\040", " "),
-                    scope + FstabEntry.field(mounted, 3),
-                    isBind(wanted) ? wanted : scope + wanted);
+                    binds ? MountOptions.rebinding(wanted, present) : present,
+                    binds ? MountOptions.rebinding(before, wanted) : wanted);
         }
     }
 
@@ -451,7 +450,7 @@ public record MountSetting(
                             && !record.text(EXISTED).isEmpty())
                     .filter(now -> !FstabEntry.field(now, 3).equals(record.text(EXISTED)))
                     .ifPresent(now -> {
-                        remount(change, now, record.text(EXISTED));
+                        remount(change, now, FstabEntry.field(now, 3), record.text(EXISTED));
                         change.run("check_options", FstabEntry.escape(point()), record.text(EXISTED));
                     });
         } else {
