@@ -7,7 +7,10 @@ public enum DiagnosticKind implements Diagnostic.Extra {
     /** The plan would store a secret in full, and the state is not encrypted. */
     ENCRYPTION_REQUIRED,
     /** The schema of a block's provider could not be loaded. */
-    PROVIDER_UNUSABLE;
+    PROVIDER_UNUSABLE,
+
+    /** A change would run a provisioner. With another state, it might not. */
+    PROVISIONER;
 
     public boolean matches(Diagnostic diagnostic) {
         return diagnostic.extras().contains(this);

@@ -18,8 +18,8 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** A {@code data} block. The refresh reads it, unless it must wait for a change: then the plan has a step that does. */
 final class DataSourceType extends ProviderType {
@@ -34,7 +34,7 @@ final class DataSourceType extends ProviderType {
             return present(target.outputs());
         }
         Entries spec = target.desired().get();
-        if (OpaqueValues.containsUnknown(spec) || dependsOnAbsent(context, target.address())) {
+        if (OpaqueValues.containsUnknown(spec)) {
             return new Observed.Absent();
         }
         try {
@@ -42,14 +42,17 @@ final class DataSourceType extends ProviderType {
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
             return present(session.readData(
-                    spec, ProviderSession.config(session.type(), spec), target.outputs(), warnings(context, target)));
+                    spec,
+                    ProviderSession.config(session.type(), spec),
+                    target.outputs(),
+                    warnings(context, target.address())));
         } catch (RemoteException | UserError e) {
             return unreachable(e);
         }
     }
 
     @Override
-    public Decision decide(ReadContext context, Question question) {
+    public Decision decide(ReadContext context, Question question) throws InterruptedException {
         Address address = question.address();
         if (question.declared().isEmpty()) {
             return Decision.of(new Change.NoOp(address), List.of());
@@ -58,14 +61,18 @@ final class DataSourceType extends ProviderType {
         Entries providerSpec = question.specOf(ProviderSession.providerOf(question.spec()));
         TypeSchema type = ProviderSession.type(providers, providerSpec, address);
         ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
-        boolean deferred = question.dependencyChanges() || question.observed() instanceof Observed.Absent;
-        if (!deferred && question.observed() instanceof Observed.Unreachable unreachable) {
+        boolean waits = question.dependencyChanges() || OpaqueValues.containsUnknown(question.spec());
+        if (!waits && question.observed() instanceof Observed.Unreachable unreachable) {
             return refuse(question, "Cannot read data source", unreachable.reason(), unreachable.nextSteps());
         }
-        Value object = !deferred && question.observed() instanceof Observed.Present present
-                ? ProviderObject.in(present.outputs())
-                        .map(ProviderObject::value)
-                        .orElse(Entries.NONE)
+        Optional<Entries> read = waits
+                ? Optional.empty()
+                : question.observed() instanceof Observed.Present present
+                        ? Optional.of(present.outputs())
+                        : readAsPlanned(context, question, providerSpec);
+        boolean deferred = read.isEmpty();
+        Value object = read.isPresent()
+                ? ProviderObject.in(read.get()).map(ProviderObject::value).orElse(Entries.NONE)
                 : ProposedValues.assume(type.block(), ProviderSession.config(type, question.spec()));
         if (view.needsEncryption(object) && !providers.canStoreSecrets()) {
             return refuseUnencrypted(question);
@@ -76,17 +83,22 @@ final class DataSourceType extends ProviderType {
                         plannedOutputs(view, object),
                         List.of(new ReadData(address, question.spec(), providerSpec)),
                         List.of())
-                : Decision.of(new Change.NoOp(address), List.of());
+                : new Decision(new Change.NoOp(address), read.orElseThrow(), List.of(), List.of());
     }
 
-    private static boolean dependsOnAbsent(ReadContext context, Address address) {
-        return context
-                .cache()
-                .get(RefreshTarget.Lookup.class)
-                .map(lookup -> lookup.dependencies().get(address))
-                .stream()
-                .flatMap(Collection::stream)
-                .anyMatch(dependency ->
-                        context.observed(dependency) instanceof Observed.Absent && !context.isBeingRemoved(dependency));
+    /** Reads with the arguments that the plan gives. If that fails, the changes that come first may be what it lacks. */
+    private static Optional<Entries> readAsPlanned(ReadContext context, Question question, Entries providerSpec)
+            throws InterruptedException {
+        try {
+            ProviderSession session = ProviderSession.open(
+                    context, ProviderSession.providerOf(question.spec()), providerSpec, question.address());
+            return Optional.of(session.readData(
+                    question.spec(),
+                    ProviderSession.config(session.type(), question.spec()),
+                    context.outputs(question.address()),
+                    warnings(context, question.address())));
+        } catch (RemoteException | UserError e) {
+            return Optional.empty(); // The step that reads it during apply reports the failure.
+        }
     }
 }

@@ -26,6 +26,7 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.eval.function.Function;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -171,6 +172,11 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
         @Override
         public List<String> outputs() {
             return List.copyOf(block.attributes().keySet());
+        }
+
+        @Override
+        public Outline outline(String output) {
+            return ObjectView.outline(block.part(output).orElseThrow());
         }
 
         @Override

@@ -103,7 +103,7 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
         Reply reply = session.client()
                 .read(session.type(), prior.value(), prior.privateData(), prior.identity())
                 .orThrow();
-        reply.warnings().forEach(warnings(context, target));
+        reply.warnings().forEach(warnings(context, target.address()));
         return reply.value() instanceof Nothing
                 ? new Observed.Absent()
                 : present(session.object(reply, prior.tainted())

@@ -7,8 +7,8 @@ import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.DiagnosticKind;
@@ -16,6 +16,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
@@ -79,8 +80,8 @@ public abstract sealed class ProviderType implements ResourceType, Deciding
     }
 
     /** Returns where the warnings of a read go. They may be the only explanation of a slow one. */
-    static Consumer<String> warnings(ReadContext context, RefreshTarget target) {
-        return warning -> context.progress("Warning: " + target.address() + ": " + warning + ".");
+    static Consumer<String> warnings(ReadContext context, Address address) {
+        return warning -> context.progress("Warning: " + address + ": " + warning + ".");
     }
 
     static Observed unreachable(Exception failure) {

@@ -44,6 +44,9 @@ public final class Kinds {
     /** A data source, named {@code TYPE.NAME}. */
     public static final String DATA = "data";
 
+    /** No resource: the validation of a variable has such an address while it waits for a value. */
+    public static final String VARIABLE = "var";
+
     /** The one resource type that serves all kinds for which {@link #isProviderResource} holds. No address has it. */
     public static final String RESOURCE = "resource";
 

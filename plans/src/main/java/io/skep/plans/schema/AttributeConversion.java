@@ -88,19 +88,35 @@ public final class AttributeConversion {
     /** Performs the conversion that a {@link #LATE_CONVERSION} source describes. Null leaves the attribute unset. */
     public static Optional<Value> finish(Entries captured, SourceRange range, Diagnostics diagnostics) {
         Value value = captured.get("value");
+        Type type = parseType(Values.textOf(captured, "type").orElseThrow());
+        if (captured.get("choices") instanceof Items choices) {
+            type = new Type.OneOf(OpaqueValues.texts(choices).toList());
+        } else if (captured.get("pattern") instanceof Value.Text(String pattern)) {
+            type = new Type.Form(pattern, Values.textOf(captured, "expected").orElseThrow());
+        }
+        if (value instanceof Items && OpaqueValues.containsUnknown(value)) {
+            return Optional.of(deferred(value, type)); // The conversion may reorder the list.
+        }
         return value instanceof Value.Nothing
                 ? Optional.of(value)
-                : convert(
-                        value,
-                        parseType(Values.textOf(captured, "type").orElseThrow()),
-                        "the value",
-                        range,
-                        diagnostics);
+                : convert(value, type, "the value", range, diagnostics);
     }
 
-    /** A provider's outputs may have any type. skep's own are strings, except for ports. */
-    private static boolean mayNeedConversion(Value.Later later) {
-        return later.origins().stream().anyMatch(origin -> origin.output().equals("port") || origin.isFromProvider());
+    private static Value deferred(Value value, Type type) {
+        Entries captured = Entries.NONE.with("value", value).with("type", Values.text(formatType(type)));
+        if (type instanceof Type.OneOf(List<String> choices)) {
+            captured = captured.with("choices", Values.texts(choices));
+        } else if (type instanceof Type.Form(String pattern, String expected)) {
+            captured = captured.with("pattern", Values.text(pattern)).with("expected", Values.text(expected));
+        }
+        return new Value.Later(new Value.Source(LATE_CONVERSION, captured), OpaqueValues.origins(List.of(value)));
+    }
+
+    /** An unset variable has no origins, and is never computed. */
+    private static boolean needsConversion(Value.Later later, Type type) {
+        return !later.origins().isEmpty()
+                && !(type instanceof Type.Anything)
+                && !(type instanceof Type.Text && later.outline().example() instanceof Value.Text);
     }
 
     private static Value.Source conversionSource(Secret secret, Type type) {
@@ -144,15 +160,8 @@ public final class AttributeConversion {
             diagnostics.add(sensitiveNotAllowed(path, range));
             return Optional.empty();
         }
-        if (value instanceof Value.Later later
-                && !isReference
-                && !(type instanceof Type.Anything)
-                && mayNeedConversion(later)) {
-            return Optional.of(new Value.Later(
-                    new Value.Source(
-                            LATE_CONVERSION,
-                            Entries.NONE.with("value", later).with("type", Values.text(formatType(type)))),
-                    later.origins()));
+        if (value instanceof Value.Later later && !isReference && needsConversion(later, type)) {
+            return Optional.of(deferred(later, type));
         }
         if (OpaqueValues.isUnknown(value)) {
             return Optional.of(value);

@@ -56,6 +56,7 @@ public final class TestReferenceValidator {
         SortedSet<String> declared = declaredNames();
         for (Expectation expectation : expectations) {
             boolean isDeclared = declared.contains(expectation.text())
+                    || !topology.evaluation().isComplete()
                     || topology.resources().keySet().stream()
                             .anyMatch(address -> evaluation.refersTo(expectation, address));
             if (!isDeclared) {
@@ -68,7 +69,8 @@ public final class TestReferenceValidator {
     public void validateOverrides(TestFile file, TestRun run, RunEvaluation evaluation) {
         Set<Address> declared = topology.resources().keySet();
         Stream.concat(file.overrides().stream(), run.overrides().stream())
-                .filter(override -> declared.stream().noneMatch(override.target()::includes))
+                .filter(override ->
+                        topology.evaluation().isComplete() && declared.stream().noneMatch(override.target()::includes))
                 .forEach(override -> evaluation.report(errorWithSuggestion(
                                 "Override has no effect",
                                 "The topology of this run has no " + override.target() + ".",

@@ -29,6 +29,11 @@ public record SourceRange(String file, SourcePosition start, SourcePosition end)
         return file.equals(other.file) && start.compareTo(other.start) <= 0 && end.compareTo(other.end) >= 0;
     }
 
+    /** Returns whether this is in one of Terraform's files, which may be published and so cannot be edited. */
+    public boolean isInTerraformFile() {
+        return file.endsWith(".tf");
+    }
+
     /** Returns the start as {@code file:line:column}, which editors and terminals turn into a link. */
     @Override
     public String toString() {

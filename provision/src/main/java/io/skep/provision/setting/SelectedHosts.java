@@ -6,12 +6,12 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -59,7 +59,7 @@ final class SelectedHosts {
                                     ? new Value.Origin(address.toString(), origin.output())
                                     : origin)
                             .collect(Collectors.toCollection(TreeSet::new));
-                    yield new Value.Later(bind(later.source()), origins);
+                    yield new Value.Later(bind(later.source()), origins, later.outline());
                 }
                 case Value.Secret secret -> new Value.Secret(bind(secret.inner()), bind(secret.source()));
                 default -> OpaqueValues.mapElements(value, this::bind);
@@ -136,8 +136,8 @@ final class SelectedHosts {
     }
 
     private static Value unknown(String host, String output) {
-        return new Value.Later(
-                new Value.Source(host + "." + output, Entries.NONE),
-                new TreeSet<>(Set.of(new Value.Origin(host, output))));
+        return Value.Later.of(
+                new Value.Origin(host, output),
+                Outline.like(output.equals("port") ? Values.number(0) : Values.text("")));
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.cli.context.BackendConfig;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
@@ -33,9 +34,12 @@ public abstract class ChildCommand implements Callable<Integer> {
     /** Reads the topology and prints its errors and warnings. Returns empty if it has errors. */
     protected Optional<Topology> loadTopology(VariableOptions variables) {
         CommandContext context = skep().context();
-        LoadedTopology loaded =
-                LoadedTopology.read(skep(), context.components().get(), variables.inputs(skep().directory()));
-        context.printDiagnostics(loaded.problems(), loaded.sources(), false);
+        LoadedTopology loaded = LoadedTopology.read(
+                        skep(), context.components().get(), variables.inputs(skep().directory()))
+                .withValuesOf(() -> BackendConfig.current(skep(), variables.inputs(skep().directory()))
+                        .store()
+                        .load());
+        context.printDiagnostics(loaded.problemsWithoutPlan(), loaded.sources(), false);
         return loaded.topology();
     }
 }

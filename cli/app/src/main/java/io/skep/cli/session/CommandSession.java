@@ -73,6 +73,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     private Optional<StateStore> lockedStore = Optional.empty();
     private Optional<RefreshSnapshot> refreshUnderLock = Optional.empty();
     private SortedMap<String, Value> priorOutputs = new TreeMap<>();
+    private Optional<Topology> plannedTopology = Optional.empty();
     private Optional<BackendConfig> backend = Optional.empty();
     private Optional<PriceList> prices = Optional.empty();
 
@@ -193,8 +194,9 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Loads the topology in the working directory without reporting anything. */
     @Override
     public LoadedTopology readTopology() {
-        LoadedTopology loaded =
-                LoadedTopology.read(skep, components, options.variables().inputs(skep.directory()));
+        LoadedTopology loaded = LoadedTopology.read(
+                        skep, components, options.variables().inputs(skep.directory()))
+                .withValuesOf(() -> backend().store().salvage().state());
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
@@ -393,6 +395,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return priorOutputs;
     }
 
+    /** Returns the topology as the latest plan evaluated it. */
+    public Topology plannedTopology() {
+        return plannedTopology.orElseThrow();
+    }
+
     /** Creates a plan with the command-line options. If there are errors, reports them and returns empty. */
     public Optional<Plan> plan(Topology topology, LoadedTopology loaded, boolean destroy) throws InterruptedException {
         return plan(topology, loaded, options.toPlanOptions(destroy));
@@ -405,6 +412,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         PlanResult result = new PlanOperation(operationContext)
                 .run(topology, planOptions, refresh -> refreshUnderLock = lockedStore.map(_ -> refresh));
         priorOutputs = result.priorOutputs();
+        plannedTopology = Optional.of(result.topology());
         operationContext.store().warnings().forEach(warning -> reporter.hint("Warning: " + warning));
         if (result.plan().isEmpty()) {
             reporter.diagnostics(result.diagnostics().list(), loaded.sources());
@@ -413,11 +421,12 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                 && result.plan()
                         .filter(plan -> plan.serial() == 0 && plan.isEmpty())
                         .isPresent()) {
-            EmptyStateGuard emptyStateGuard = new EmptyStateGuard(operationContext, topology, skep.invocation());
+            EmptyStateGuard emptyStateGuard =
+                    new EmptyStateGuard(operationContext, result.topology(), skep.invocation());
             reporter.diagnostics(emptyStateGuard.check(result.plan().orElseThrow()), Sources.NONE);
         }
         result.plan().ifPresent(this::requireKeys);
-        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
+        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded, result));
     }
 
     /** Plans against an empty state that is not stored. If there are errors, reports them and returns empty. */
@@ -425,19 +434,20 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             throws InterruptedException {
         PlanResult result = new PlanOperation(operationContext(loaded.resolver(), reporter.display()))
                 .runWithoutState(topology, empty, options.toPlanOptions(false));
+        plannedTopology = Optional.of(result.topology());
         if (result.plan().isEmpty()) {
             reporter.diagnostics(result.diagnostics().list(), loaded.sources());
         }
-        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded));
+        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded, result));
     }
 
-    private boolean satisfiesPolicies(Plan plan, LoadedTopology loaded) {
+    private boolean satisfiesPolicies(Plan plan, LoadedTopology loaded, PlanResult result) {
         if (loaded.policies().isEmpty()) {
             return true;
         }
         Value planJson = PlanJson.toValue(plan);
         List<Diagnostic> diagnostics = loaded.policies().stream()
-                .flatMap(policy -> policy.check(planJson).stream())
+                .flatMap(policy -> policy.check(planJson, result.values()).stream())
                 .toList();
         reporter.diagnostics(diagnostics, loaded.sources());
         policyViolated = diagnostics.stream().anyMatch(Diagnostic::isError);

@@ -123,6 +123,12 @@ final class HostBlock implements BlockType {
                 .toList();
     }
 
+    /** A driver may name a provider's VM, and the refresh needs the address that it has now, not the one that it will get. */
+    @Override
+    public boolean keepsReferences(String name) {
+        return name.equals("driver");
+    }
+
     @Override
     public List<Resource> resources(EvaluatedBlock declared) {
         EvaluatedBlock hostBlock = BackingVm.withoutOtherVms(declared);

@@ -2,6 +2,7 @@ package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
 import io.skep.plans.core.apply.TopologyValueResolver;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.eval.Policy;
@@ -13,6 +14,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.files.TerraformVariableFiles;
@@ -37,25 +39,20 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of reading a topology, including its diagnostics.
  *
  * @param topology the topology, or empty if there are errors
- * @param policies the policies that its plans must satisfy
  * @param problems the errors and warnings
- * @param files the source files that were read
  * @param resolver computes the topology's sensitive and deferred values
  * @param reader the reader that loaded it, for further queries
  */
 public record LoadedTopology(
-        Optional<Topology> topology,
-        List<Policy> policies,
-        List<Diagnostic> problems,
-        List<SourceFile> files,
-        ValueResolver resolver,
-        TopologyReader reader) {
+        Optional<Topology> topology, List<Diagnostic> problems, ValueResolver resolver, TopologyReader reader) {
 
     /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
@@ -64,21 +61,77 @@ public record LoadedTopology(
                 .withProviders(skep.providerCatalog());
         Optional<Topology> topology = reader.read(skep.directory(), inputs)
                 .filter(_ -> !problems.hasErrors())
-                .map(declared -> components.withDerivedConfiguration(declared, problems))
-                .filter(_ -> !problems.hasErrors());
-        new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), topology);
+                .map(declared -> declared.map(each -> derive(each, skep, components, reader)));
+        topology.ifPresentOrElse(
+                found -> found.evaluation().diagnostics().forEach(problems::add),
+                () -> new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.empty()));
+        List<Diagnostic> shown = problems.list();
+        topology = topology.filter(_ -> !problems.hasErrors())
+                .map(found -> found.map(each -> each.with(each.evaluation()
+                        .withDiagnostics(each.evaluation().diagnostics().stream()
+                                .filter(diagnostic -> !shown.contains(diagnostic))
+                                .toList()))));
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
         ValueResolver resolver = topology.map(
                         parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
                 .orElse((_, _) -> Optional.empty());
-        return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolver, reader);
+        return new LoadedTopology(topology, problems.list(), resolver, reader);
+    }
+
+    /** Adds what the modules derive from the declared resources. With blocks left out, their complaints would be false. */
+    private static Topology derive(Topology declared, SkepCommand skep, Components components, TopologyReader reader) {
+        Diagnostics found = new Diagnostics();
+        Topology topology = components.withDerivedConfiguration(declared, found);
+        new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.of(topology));
+        EvaluationStatus evaluation = declared.evaluation();
+        return evaluation.isComplete()
+                ? topology.with(evaluation.withDiagnostics(
+                        Stream.concat(evaluation.diagnostics().stream(), found.list().stream())
+                                .toList()))
+                : topology;
+    }
+
+    /** Returns the policies of the latest evaluation. */
+    public List<Policy> policies() {
+        return reader.policies();
+    }
+
+    /** Returns the source files that have been read. */
+    public List<SourceFile> files() {
+        return reader.files();
+    }
+
+    /** Returns a copy that is evaluated with the state's values. The state is loaded only if the topology needs any. */
+    public LoadedTopology withValuesOf(Supplier<Optional<State>> state) {
+        return new LoadedTopology(
+                topology.map(found -> found.evaluation().asked()
+                        ? found.evaluatedWith(DeferredValues.ofState(
+                                resolver, state.get().orElseGet(() -> State.empty("", found.name())))::resolveKnown)
+                        : found),
+                problems,
+                resolver,
+                reader);
+    }
+
+    /** Returns {@link #problems}, and a warning if blocks are left out, for a command that makes no plan. */
+    public List<Diagnostic> problemsWithoutPlan() {
+        List<Address> unresolved = topology.stream()
+                .flatMap(found -> found.evaluation().unresolved().stream())
+                .filter(address -> !List.of("local", "output", Kinds.VARIABLE).contains(address.kind()))
+                .toList();
+        Stream<Diagnostic> warning = Stream.of(Diagnostic.warning(
+                "Blocks left out",
+                "These depend on values that only a plan or an apply gives: " + Wording.list(unresolved, 5) + "."));
+        return unresolved.isEmpty()
+                ? problems
+                : Stream.concat(problems.stream(), warning).toList();
     }
 
     /** Returns a copy whose resolver computes nothing, so that unknown values stay unknown during planning. */
     public LoadedTopology withoutResolver() {
-        return new LoadedTopology(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
+        return new LoadedTopology(topology, problems, (_, _) -> Optional.empty(), reader);
     }
 
     /** Returns whether the topology could not be read because a provider's schema could not. */
@@ -100,25 +153,23 @@ public record LoadedTopology(
             }
         });
         SortedMap<String, String> sources = new TreeMap<>();
-        files.stream()
+        files().stream()
                 .filter(file -> file.name().endsWith(".hcl") || file.name().startsWith("topology."))
                 .forEach(file -> sources.put(file.name(), file.text()));
         return new LoadedTopology(
                 Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),
-                List.of(),
                 problems.stream()
                         .filter(DiagnosticKind.PROVIDER_UNUSABLE::matches)
                         .map(problem -> problem.asWarning()
                                 .withHint("The state stands in for the topology. Run `skep validate` for details."))
                         .toList(),
-                files,
                 resolver(skep, skep.context().components().get(), sources, Map.of(), inputs),
                 reader);
     }
 
     /** Returns the sources, for showing the lines that diagnostics refer to. */
     public Sources sources() {
-        return new TopologySources(files);
+        return new TopologySources(files());
     }
 
     /**
@@ -135,7 +186,8 @@ public record LoadedTopology(
             List<VariableInput> inputs,
             Consumer<List<Diagnostic>> onWarnings) {
         SortedMap<String, Value> secrets = new TreeMap<>();
-        if (plan.sources().values().stream().anyMatch(text -> text.contains("sensitive"))) {
+        if (plan.sources().values().stream()
+                .anyMatch(text -> text.contains("sensitive") || text.contains("ephemeral"))) {
             Diagnostics problems = new Diagnostics();
             secrets.putAll(
                     readSensitiveVariables(skep, components, plan.sources(), plan.variables(), inputs, problems));
@@ -153,15 +205,16 @@ public record LoadedTopology(
      * cycle.
      */
     public List<Diagnostic> allProblems(Components components) {
-        if (topology.isEmpty()) {
-            return problems;
+        if (topology.isEmpty() || !topology.get().evaluation().isComplete()) {
+            return problemsWithoutPlan();
         }
         State emptyState = State.empty("", topology.get().name());
         List<Diagnostic> all = new ArrayList<>(problems);
         new Planner(components.types(), components.rules(), resolver, new SecretDigest(""))
                 .plan(topology.get(), emptyState, new TreeMap<>(), PlanOptions.DEFAULT)
                 .diagnostics()
-                .forEach(all::add);
+                .forEach(problem ->
+                        all.add(DiagnosticKind.PROVISIONER.matches(problem) ? problem.asWarning() : problem));
         return all;
     }
 

@@ -48,6 +48,7 @@ public final class StateLocalizer {
         }
         StateLocalizer localizer = new StateLocalizer(skep);
         LoadedTopology.read(skep, skep.context().components().get(), variables)
+                .withValuesOf(() -> state)
                 .topology()
                 .ifPresent(localizer::usePathsFrom);
         return state.map(localizer::localize);

@@ -65,7 +65,8 @@ record ProviderStandIns(ValueResolver resolver) {
 
     private Optional<Value> evaluate(Value.Later later, Function<Value.Origin, Value> standIn) {
         try {
-            return resolver.resolve(later.source(), standIn.andThen(Optional::of));
+            return resolver.resolve(later.source(), standIn.andThen(Optional::of))
+                    .filter(value -> !OpaqueValues.containsUnknown(value));
         } catch (UserError _) {
             return Optional.empty(); // The expression needs another type.
         }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -51,7 +52,8 @@ public final class SandboxTopologyAdapter {
                         directives.checks(),
                         directives.outputPreconditions(),
                         directives.blocks(),
-                        directives.generators()));
+                        directives.generators(),
+                        List.of()));
     }
 
     private Resource prepareResource(Resource resource) {

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Executes one {@code run} block of a test file: loads the topology, injects the simulated events of its {@code world}
@@ -121,13 +122,13 @@ final class TestRunExecutor {
      * early.
      */
     private Optional<TestSnapshot> runPhases(TestFile file, List<VariableInput> inputs) throws InterruptedException {
-        LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs);
+        LoadedTopology loaded =
+                LoadedTopology.read(skep, sandbox.components(), inputs).withValuesOf(sandbox::state);
         loadedTopology = Optional.of(loaded);
         reportVariableErrors(loaded);
         topology = loaded.topology()
-                .map(
-                        new SandboxTopologyAdapter(sandbox.components().types(), sandbox.directory(), skep.directory())
-                                ::prepare);
+                .map(found -> found.map(new SandboxTopologyAdapter(
+                        sandbox.components().types(), sandbox.directory(), skep.directory())::prepare));
         Optional<ExpressionSession> expressions = loaded.reader().expressionSession();
         if (topology.isEmpty() || expressions.isEmpty() || !evaluation.canContinue()) {
             failIfApplyWasSkipped("variable validation");
@@ -150,7 +151,8 @@ final class TestRunExecutor {
         if (run.applies()) {
             apply(context, plan.get());
         }
-        return Optional.of(evaluateAssertions(topology.get(), loaded, expressions.get(), plan.get()));
+        return Optional.of(evaluateAssertions(
+                topology.get(), loaded, loaded.reader().expressionSession().orElseThrow(), plan.get()));
     }
 
     private void reportVariableErrors(LoadedTopology loaded) {
@@ -198,6 +200,7 @@ final class TestRunExecutor {
             throws InterruptedException {
         PlanResult planResult =
                 new PlanOperation(context).run(desired, run.options(), refresh -> observed = refresh.observed());
+        topology = Optional.of(planResult.topology());
         List<Diagnostic> checkFailures = planResult.plan().stream()
                 .flatMap(createdPlan -> createdPlan.metadata().checks().stream())
                 .flatMap(check -> check.failures().stream())
@@ -213,18 +216,18 @@ final class TestRunExecutor {
             }
         }
         boolean passed = planResult.plan().isEmpty()
-                || satisfiesPolicies(planResult.plan().get(), loaded.policies());
+                || satisfiesPolicies(planResult.plan().get(), loaded.policies(), planResult.values());
         return planResult.plan().filter(_ -> passed);
     }
 
-    private boolean satisfiesPolicies(Plan createdPlan, Collection<Policy> policies) {
+    private boolean satisfiesPolicies(Plan createdPlan, Collection<Policy> policies, UnaryOperator<Value> values) {
         if (policies.isEmpty()) {
             return true;
         }
         Value checked = planValue.apply(createdPlan);
         boolean passed = true;
         for (Policy policy : policies) {
-            List<Diagnostic> violations = policy.check(checked);
+            List<Diagnostic> violations = policy.check(checked, values);
             passed &= violations.stream().noneMatch(Diagnostic::isError);
             if (!violations.isEmpty() && !evaluation.acceptIfExpected("policy." + policy.name())) {
                 violations.forEach(evaluation::report);

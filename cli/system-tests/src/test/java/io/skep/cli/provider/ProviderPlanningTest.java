@@ -226,7 +226,6 @@ class ProviderPlanningTest {
                 "main.tf | terraform { backend \"s3\" {} } | does not support backend",
                 "main.tf | ephemeral \"fake_object\" \"a\" {} | does not support ephemeral",
                 "main.tf | data \"terraform_remote_state\" \"a\" {} | does not support terraform_remote_state",
-                "main.tf | resource \"fake_object\" \"a\" { provisioner \"local-exec\" {} } | does not support provisioner",
                 "main.tf | provider \"fake\" { for_each = {} } | does not support for_each in a provider block",
                 "override.tf | locals {} | such as m/override.tf",
                 "main.tf | resource \"fake_objet\" \"a\" {} | Did you mean \"fake_object\"?",

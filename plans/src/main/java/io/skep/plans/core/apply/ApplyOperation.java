@@ -27,6 +27,7 @@ import io.skep.plans.failure.StalePlanException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -132,9 +133,15 @@ public final class ApplyOperation {
         List<JournalEntry> otherUpdates = new ArrayList<>(plan.metadata().stateUpdates());
         otherUpdates.removeAll(new HashSet<>(deposals));
         State state = withUpdates(stored, otherUpdates);
+        // A data source that the plan reads in a step is not ready to be read yet.
+        TreeMap<Address, Resource> desired = new TreeMap<>(plan.desired());
+        plan.changes().stream()
+                .filter(change ->
+                        change instanceof Change.Create && change.address().is(Kinds.DATA))
+                .forEach(change -> desired.remove(change.address()));
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoredParts.fromStored(plan.metadata().forecasts()))
-                .refresh(state, plan.desired(), plan.topology());
+                .refresh(state, desired, plan.topology());
         staleCheck.checkObservations(state, maskedAsPlanned(refresh.observed(), stored, plan));
         deposals.forEach(move -> refresh.move(move.from(), move.to()));
         return refresh;

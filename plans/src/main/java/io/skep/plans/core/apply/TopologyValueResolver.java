@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public final class TopologyValueResolver implements ValueResolver {
     private final Functions functions;
     private final Supplier<SortedMap<String, Value>> variableLoader;
-    private Optional<Map<String, Value>> variables = Optional.empty();
+    private Optional<ExpressionResolver> resolver = Optional.empty();
 
     public TopologyValueResolver(
             Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
@@ -44,12 +44,13 @@ public final class TopologyValueResolver implements ValueResolver {
         if (source.expression().startsWith("output.")) {
             return Optional.empty(); // a sensitive output is shown once and never stored
         }
-        return new ExpressionResolver((_, _) -> Optional.empty(), variables(), functions).resolve(source, outputs);
+        return resolver().resolve(source, outputs);
     }
 
-    private synchronized Map<String, Value> variables() {
-        Map<String, Value> loaded = variables.orElseGet(() -> Map.copyOf(variableLoader.get()));
-        variables = Optional.of(loaded);
+    private synchronized ExpressionResolver resolver() {
+        ExpressionResolver loaded = resolver.orElseGet(
+                () -> new ExpressionResolver((_, _) -> Optional.empty(), variableLoader.get(), functions));
+        resolver = Optional.of(loaded);
         return loaded;
     }
 }

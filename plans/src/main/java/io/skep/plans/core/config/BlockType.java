@@ -4,8 +4,10 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +87,16 @@ public interface BlockType {
     /** Returns those of {@link #outputs()} that a block with these values has. */
     default List<String> outputs(Entries values) {
         return outputs();
+    }
+
+    /** Returns what is certain about an output before it is known. */
+    default Outline outline(String output) {
+        return Outline.like(output.equals("port") ? Values.number(0) : Values.text(""));
+    }
+
+    /** Returns whether a top-level attribute or block names resources by referring to them, so that it needs the references and not their values. */
+    default boolean keepsReferences(String name) {
+        return false;
     }
 
     /** Returns the outputs that follow from a block's values alone, so that expressions need not wait for the resource. */

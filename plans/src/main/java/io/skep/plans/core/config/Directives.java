@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.SourceRange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ public record Directives(
         List<Check> checks,
         List<Check> outputPreconditions,
         List<DeclaredBlock> blocks,
-        SortedMap<Address, Address> generators) {
+        SortedMap<Address, Address> generators,
+        List<Provisioner> provisioners) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -42,6 +44,7 @@ public record Directives(
         checks = List.copyOf(checks);
         outputPreconditions = List.copyOf(outputPreconditions);
         blocks = List.copyOf(blocks);
+        provisioners = List.copyOf(provisioners);
         generators = Collections.unmodifiableSortedMap(new TreeMap<>(generators));
     }
 
@@ -53,7 +56,7 @@ public record Directives(
             SortedMap<Address, Import> imports,
             List<Check> checks,
             List<Check> outputPreconditions) {
-        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of(), new TreeMap<>());
+        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of(), new TreeMap<>(), List.of());
     }
 
     /**
@@ -76,6 +79,9 @@ public record Directives(
         /** Starts an ID that stands for the identity of a provider's object. The attributes follow in JSON. */
         public static final String IDENTITY = "identity=";
     }
+
+    /** A {@code provisioner} of a block. skep runs none, so it refuses a change for which Terraform would. */
+    public record Provisioner(Address block, boolean atDestroy, SourceRange range) {}
 
     /** A {@code check} block. A failed assertion is reported but does not stop the operation. */
     public record Check(String name, List<Condition> asserts) {
@@ -108,11 +114,13 @@ public record Directives(
                 checks,
                 outputPreconditions,
                 blocks,
-                generators);
+                generators,
+                provisioners);
     }
 
     /** Returns a copy with other lifecycles. */
     public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
-        return new Directives(others, moves, removals, imports, checks, outputPreconditions, blocks, generators);
+        return new Directives(
+                others, moves, removals, imports, checks, outputPreconditions, blocks, generators, provisioners);
     }
 }

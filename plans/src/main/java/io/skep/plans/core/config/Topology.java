@@ -7,9 +7,10 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /**
- * A fully evaluated topology: the desired state of all resources. Immutable.
+ * An evaluated topology: the desired state of all resources. Immutable.
  *
  * @param name the name that resources created for this topology are tagged with; the directory's name unless {@code
  *     skep { name = "..." }} sets one
@@ -26,7 +27,20 @@ public record Topology(
         SortedMap<String, String> sources,
         SortedMap<String, Value> variables,
         String digest,
-        Directives directives) {
+        Directives directives,
+        EvaluationStatus evaluation) {
+
+    /** Creates a topology that depends on no planned value. */
+    public Topology(
+            String name,
+            SortedMap<Address, Resource> resources,
+            SortedMap<String, Value> outputs,
+            SortedMap<String, String> sources,
+            SortedMap<String, Value> variables,
+            String digest,
+            Directives directives) {
+        this(name, resources, outputs, sources, variables, digest, directives, EvaluationStatus.FINAL);
+    }
 
     /** Creates a topology without directives. */
     public Topology(
@@ -41,17 +55,44 @@ public record Topology(
 
     /** Returns a copy with the given resources. */
     public Topology with(SortedMap<Address, Resource> replacement) {
-        return new Topology(name, replacement, outputs, sources, variables, digest, directives);
+        return new Topology(name, replacement, outputs, sources, variables, digest, directives, evaluation);
     }
 
     /** Returns a copy with the given directives. */
     public Topology with(Directives replacement) {
-        return new Topology(name, resources, outputs, sources, variables, digest, replacement);
+        return new Topology(name, resources, outputs, sources, variables, digest, replacement, evaluation);
+    }
+
+    public Topology with(EvaluationStatus replacement) {
+        return new Topology(name, resources, outputs, sources, variables, digest, directives, replacement);
+    }
+
+    /** Applies a function to this topology and to each later evaluation of it, which would undo a change made by {@code with}. */
+    public Topology map(UnaryOperator<Topology> change) {
+        Topology changed = change.apply(this);
+        return changed.with(new EvaluationStatus(
+                evaluation.unresolved(),
+                changed.evaluation.diagnostics(),
+                evaluation.isCurrent(),
+                values -> evaluation.again().apply(values).map(change)));
+    }
+
+    /** Returns the topology as it evaluates with these values of its resources. */
+    public Topology evaluatedWith(UnaryOperator<Value> values) {
+        return evaluation.isCurrent().test(values) ? this : evaluation.again().apply(values);
     }
 
     /** Returns a copy with the given name. */
     public Topology withName(String newName) {
-        return new Topology(newName, resources, outputs, sources, variables, digest, directives);
+        return map(each -> new Topology(
+                newName,
+                each.resources,
+                each.outputs,
+                each.sources,
+                each.variables,
+                each.digest,
+                each.directives,
+                each.evaluation));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A variable of the root module that has neither a value nor a default. A topology can often be validated without it, but never planned. */
 public record UnsetVariable(String name, SourceRange declaration) {
@@ -24,7 +25,8 @@ public record UnsetVariable(String name, SourceRange declaration) {
                 .filter(variable -> !providedNames.contains(variable.getKey()))
                 .filter(variable ->
                         variable.getValue().body().attribute("default").isEmpty())
-                .filter(variable -> variable.getValue().body().attribute("sensitive").stream()
+                .filter(variable -> Stream.of("sensitive", "ephemeral")
+                        .flatMap(name -> variable.getValue().body().attribute(name).stream())
                         .allMatch(flag -> flag.expression() instanceof Literal.Bool literal && !literal.value()))
                 .map(variable ->
                         new UnsetVariable(variable.getKey(), variable.getValue().header()))

@@ -67,7 +67,7 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
                 json.writeEndObject();
             }
             case Entries entries -> writeEntries(entries, json);
-            case Later(Value.Source source, var origins) -> {
+            case Later(Value.Source source, var origins, var _) -> {
                 json.writeStartObject();
                 json.writeObjectPropertyStart("$later");
                 writeSource(source, json);

@@ -5,6 +5,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The {@code lifecycle} block of a resource, which controls how changes to it are planned.
@@ -50,6 +51,24 @@ public record Lifecycle(
     /** Returns whether a data source lists such a dependency among its triggers if it awaits it. It awaits every other kind. */
     public static boolean canAwait(Address dependency) {
         return dependency.is(Kinds.HOST) || Kinds.isFromProvider(dependency.kind());
+    }
+
+    /** Returns whether a data source with this lifecycle is read only after a change to a dependency. */
+    public boolean awaits(Address dependency) {
+        return !canAwait(dependency) || triggers.contains(new Trigger(dependency, ""));
+    }
+
+    /** Returns a copy with further preconditions. */
+    public Lifecycle withPreconditions(List<Condition> more) {
+        return new Lifecycle(
+                preventDestroy,
+                ignoresAll,
+                ignoredPaths,
+                createBeforeDestroy,
+                triggers,
+                Stream.concat(more.stream(), preconditions.stream()).toList(),
+                postconditions,
+                location);
     }
 
     public Lifecycle withTriggers(List<Trigger> others) {

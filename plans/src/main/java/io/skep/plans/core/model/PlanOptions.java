@@ -63,6 +63,11 @@ public record PlanOptions(
         return !targets.isEmpty() || !excludes.isEmpty();
     }
 
+    /** Returns whether the plan works toward the topology's resources. */
+    public boolean usesTopology() {
+        return mode == Mode.NORMAL || mode == Mode.IMPORT_ONLY;
+    }
+
     /** Returns whether this is a destroy plan. */
     public boolean isDestroy() {
         return mode == Mode.DESTROY;

@@ -15,8 +15,8 @@ import java.util.function.Function;
 public interface ValueResolver {
 
     /**
-     * Returns the value, or empty if an output that it depends on does not exist yet. A value derived from a sensitive
-     * variable is a secret. A collection from a provider's plan may have unknown parts.
+     * Returns the value, with the parts unknown that need a missing or unknown output. Returns empty if nothing more is known than
+     * before. A value derived from a sensitive variable is a secret.
      */
     Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs);
 }

@@ -138,9 +138,7 @@ final class BlockOwners {
     /** Evaluates a value for an instance that may be gone. That can fail in a valid topology, so the value is then unknown. */
     Value resolve(Value value, Function<Address, Entries> outputs) {
         try {
-            return value.equals(OpaqueValues.UNKNOWN)
-                    ? value
-                    : new DeferredValues(inputs.resolver(), outputs).resolveKnown(value);
+            return new DeferredValues(inputs.resolver(), outputs).resolveKnown(value);
         } catch (UserError _) {
             return OpaqueValues.UNKNOWN;
         }

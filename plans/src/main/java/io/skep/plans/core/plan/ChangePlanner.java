@@ -1,8 +1,8 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.diff.Removals;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -84,39 +84,29 @@ final class ChangePlanner {
     }
 
     /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
-    void plan(List<Address> order) {
+    void plan(List<Address> order, UnresolvedBlocks unresolved) {
         for (Address address : order) {
             inputs.desired(address)
                     .filter(resource -> !decisions.postpones(resource))
                     .ifPresent(resource -> {
-                        if (inputs.types().of(address) instanceof Deciding
-                                && (inputs.importId(address).isEmpty()
-                                        || inputs.observed(address) instanceof Observed.Present)) {
-                            planDecided(resource);
-                            return;
+                        try {
+                            plan(resource);
+                        } catch (UserError e) {
+                            diagnostics.put(
+                                    address,
+                                    Diagnostic.error(
+                                                    "Invalid value",
+                                                    address + " (" + resource.location() + "): " + e.getMessage())
+                                            .with(NextStep.of(e)));
+                            decisions.abandon(address);
                         }
-                        Entries spec = applyIgnoreChanges(address, resolveSpec(resource));
-                        specs.put(address, spec);
-                        Change change = inputs.importId(address).isPresent()
-                                ? planImport(address, spec, resource)
-                                : planDesired(address, spec, resource);
-                        if (change instanceof Change.Replace replace) {
-                            Change.Replace renewed =
-                                    IgnoreChanges.withPresentSecrets(inputs, replace, resolveSpec(resource));
-                            specs.put(address, renewed.after());
-                            change = renewed;
-                        }
-                        changes.put(address, change);
-                        if (!(change instanceof Change.NoOp)) {
-                            plannedOutputs.put(address, inputs.plannedOutputs(change));
-                        }
-                        checkLifecycle(address, change);
                     });
         }
         inputs.state().resources().forEach((address, stored) -> {
-            if (inputs.desired(address).isEmpty()) {
-                Change proposed =
-                        Kinds.isPassive(address.kind()) ? new Change.NoOp(address) : planRemoval(address, stored);
+            if (inputs.desired(address).isEmpty() && !unresolved.mayDeclare(address)) {
+                Change proposed = Kinds.isPassive(address.kind())
+                        ? new Change.NoOp(address)
+                        : new Removals(inputs).plan(address, stored);
                 Change change = inputs.types().of(address) instanceof Deciding && !Kinds.isPassive(address.kind())
                         ? decisions
                                 .get(proposed, () -> question(address, Optional.of(proposed)))
@@ -127,9 +117,34 @@ final class ChangePlanner {
         });
     }
 
+    private void plan(Resource resource) {
+        Address address = resource.address();
+        if (inputs.types().of(address) instanceof Deciding
+                && (inputs.importId(address).isEmpty() || inputs.observed(address) instanceof Observed.Present)) {
+            planDecided(resource);
+            return;
+        }
+        Entries resolved = deferredValues.resolveKnown(resource.spec());
+        Entries spec = applyIgnoreChanges(address, resolved);
+        specs.put(address, spec);
+        Change change = inputs.importId(address).isPresent()
+                ? planImport(address, spec, resource)
+                : planDesired(address, spec, resource);
+        if (change instanceof Change.Replace replace) {
+            Change.Replace renewed = IgnoreChanges.withPresentSecrets(inputs, replace, resolved);
+            specs.put(address, renewed.after());
+            change = renewed;
+        }
+        changes.put(address, change);
+        if (!(change instanceof Change.NoOp)) {
+            plannedOutputs.put(address, inputs.plannedOutputs(change));
+        }
+        checkLifecycle(address, change);
+    }
+
     private void planDecided(Resource resource) {
         Address address = resource.address();
-        Entries spec = resolveSpec(resource);
+        Entries spec = decisions.spec(address, () -> deferredValues.resolveKnown(resource.spec()));
         specs.put(address, spec);
         Change assumed =
                 address.is(Kinds.PROVIDER) ? new Change.NoOp(address) : new Change.Create(address, spec, false);
@@ -151,23 +166,17 @@ final class ChangePlanner {
                 Collections.unmodifiableMap(specs),
                 inputs.stored(address),
                 inputs.state().deposed(address),
-                inputs.observed(address),
+                address.is(Kinds.DATA) && Decisions.isReadOutdated(address, inputs, changes, specs)
+                        ? new Observed.Absent()
+                        : inputs.observed(address),
                 lifecycle,
                 requestedReplacement(address, lifecycle),
-                address.is(Kinds.DATA) && Decisions.mustReadLater(address, inputs, changes, specs),
+                address.is(Kinds.DATA) && Decisions.mustReadLater(address, inputs, changes),
                 removal);
     }
 
     Decisions decisions() {
         return decisions;
-    }
-
-    private Entries resolveSpec(Resource resource) {
-        try {
-            return deferredValues.resolveKnown(resource.spec());
-        } catch (UserError e) {
-            throw new UserError(resource.address() + " (" + resource.location() + "): " + e.getMessage(), e);
-        }
     }
 
     /** Returns the desired spec with {@code ignore_changes} applied. */
@@ -412,52 +421,6 @@ final class ChangePlanner {
         String detail = address + " is not reachable yet: " + reason
                 + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
         return Diagnostic.warning("Resource not refreshed", detail);
-    }
-
-    private Change planRemoval(Address address, ResourceState stored) {
-        Optional<Directives.Removal> removal = inputs.directives().removals().stream()
-                .filter(candidate -> !candidate.destroy() && candidate.from().includes(address))
-                .findFirst();
-        if (removal.isPresent() && !inputs.options().isDestroy()) {
-            return new Change.Forget(
-                    address, "a removed block at " + removal.get().location() + " has destroy = false");
-        }
-        if (address.isDeposed()) {
-            return planDeposed(address, stored);
-        }
-        String deleteReason = !inputs.options().isDestroy()
-                ? "it is no longer in the topology"
-                : inputs.options().isPartial() ? "it is selected for destruction" : "all resources are being destroyed";
-        return switch (inputs.observed(address)) {
-            case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
-            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String cause, var _) ->
-                new Change.Forget(address, "its name now belongs to another resource: " + cause);
-            case Observed.Unreachable(String cause, var _) ->
-                inputs.options().forgetUnreachable()
-                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
-                        : new Change.Delete(
-                                address,
-                                stored.spec(),
-                                deleteReason + "; it is currently unreachable: " + cause
-                                        + " (use -forget-unreachable to remove it from the state without destroying it)");
-        };
-    }
-
-    private Change planDeposed(Address address, ResourceState stored) {
-        return switch (inputs.observed(address)) {
-            case Observed.Present(Entries values, var _) -> Change.Delete.ofDeposed(address, values);
-            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
-            case Observed.Foreign(String reason, var _) ->
-                new Change.Forget(address, "its name now belongs to another resource: " + reason);
-            case Observed.Unreachable _ -> Change.Delete.ofDeposed(address, stored.spec());
-        };
-    }
-
-    private static Change planAbsent(Address address, ResourceState stored, String leftovers) {
-        return leftovers.isEmpty()
-                ? new Change.Forget(address, "it no longer exists")
-                : new Change.Delete(address, stored.spec(), "it no longer exists, but " + leftovers + " remains");
     }
 
     private List<Address> recreatedDependencies(Resource resource, Coupling coupling) {

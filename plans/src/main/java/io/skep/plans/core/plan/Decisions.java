@@ -4,14 +4,16 @@ import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding.Decision;
 import io.skep.plans.core.model.Deciding.Question;
-import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.DeferredValues;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +25,39 @@ import java.util.stream.Stream;
 /** The decisions that one pass of the planner has, and the questions that it leaves open. Not thread-safe. */
 final class Decisions {
     private final Map<Address, Decision> known;
+    private final Map<Address, Entries> specs;
     private final boolean asking;
     private final List<Question> questions = new ArrayList<>();
     private final Set<Address> undecided = new HashSet<>();
 
-    /** Takes the decisions so far. Unless the pass is {@code asking}, nothing will answer, as in {@code skep validate}. */
-    Decisions(Map<Address, Decision> known, boolean asking) {
+    Decisions() {
+        this(new HashMap<>(), new HashMap<>(), false);
+    }
+
+    private Decisions(Map<Address, Decision> known, Map<Address, Entries> specs, boolean asking) {
         this.known = known;
+        this.specs = specs;
         this.asking = asking;
+    }
+
+    /** Starts a pass with the decisions so far. Unless it is {@code asking}, nothing will answer, as in {@code skep validate}. */
+    Decisions pass(boolean isAsking) {
+        return new Decisions(known, specs, isAsking);
+    }
+
+    void add(Decision decision) {
+        known.put(decision.change().address(), decision);
+    }
+
+    /** Returns the spec on which a resource's decision rests, which only the first pass to reach it has to resolve. */
+    Entries spec(Address address, Supplier<Entries> resolver) {
+        return specs.computeIfAbsent(address, _ -> resolver.get());
+    }
+
+    List<Diagnostic> diagnostics(Address address) {
+        return Optional.ofNullable(known.get(address))
+                .map(Decision::diagnostics)
+                .orElse(List.of());
     }
 
     /** Returns whether a resource must wait for a later pass, because a dependency of it is undecided. */
@@ -40,6 +67,11 @@ final class Decisions {
             undecided.add(resource.address());
         }
         return waits;
+    }
+
+    /** Leaves a resource undecided for good, and with it all that depends on it. */
+    void abandon(Address address) {
+        undecided.add(address);
     }
 
     /** Returns the decision about a resource. Without one, notes the question and returns the assumed change. */
@@ -61,28 +93,33 @@ final class Decisions {
     }
 
     /**
-     * Returns whether the changes so far outdate what the refresh read for a data source. As in Terraform, a change to a resource
-     * that it reaches only through a variable, a local value or an output does not, unless it alters the arguments.
+     * Returns whether a data source must wait for a change. As in Terraform, it does not wait for a resource that it reaches only
+     * through a variable, a local value or an output.
      */
-    static boolean mustReadLater(
+    static boolean mustReadLater(Address data, PlanInputs inputs, Map<Address, Change> changes) {
+        return changingDependencies(data, inputs, changes)
+                .anyMatch(inputs.directives().lifecycle(data)::awaits);
+    }
+
+    /** Returns whether the changes so far give a data source other arguments than those that the refresh read it with. */
+    static boolean isReadOutdated(
             Address data, PlanInputs inputs, Map<Address, Change> changes, Map<Address, Entries> specs) {
-        List<Address> dependencies = inputs.desired(data).stream()
-                .flatMap(resource -> resource.dependencies().stream())
-                .toList();
-        List<Address> changing = dependencies.stream()
-                .filter(address -> changes.containsKey(address) && !(changes.get(address) instanceof Change.NoOp))
-                .toList();
-        if (changing.isEmpty()) {
-            return false;
-        }
-        List<Lifecycle.Trigger> awaited = inputs.directives().lifecycle(data).triggers();
         DeferredValues refreshed = DeferredValues.beforeChanges(inputs.resolver(), inputs::outputs);
-        return changing.stream()
-                        .anyMatch(address ->
-                                !Lifecycle.canAwait(address) || awaited.contains(new Lifecycle.Trigger(address, "")))
-                || Stream.concat(Stream.of(data), dependencies.stream().filter(address -> address.is(Kinds.PROVIDER)))
-                        .flatMap(address -> inputs.desired(address).stream())
-                        .anyMatch(resource ->
-                                !refreshed.resolveKnown(resource.spec()).equals(specs.get(resource.address())));
+        Stream<Address> providers = inputs.desired(data).stream()
+                .flatMap(resource -> resource.dependencies().stream())
+                .filter(address -> address.is(Kinds.PROVIDER));
+        return changingDependencies(data, inputs, changes).findAny().isPresent()
+                && (!(inputs.observed(data) instanceof Observed.Present)
+                        || Stream.concat(Stream.of(data), providers)
+                                .flatMap(address -> inputs.desired(address).stream())
+                                .anyMatch(resource -> !refreshed
+                                        .resolveKnown(resource.spec())
+                                        .equals(specs.get(resource.address()))));
+    }
+
+    private static Stream<Address> changingDependencies(Address data, PlanInputs inputs, Map<Address, Change> changes) {
+        return inputs.desired(data).stream()
+                .flatMap(resource -> resource.dependencies().stream())
+                .filter(address -> changes.containsKey(address) && !(changes.get(address) instanceof Change.NoOp));
     }
 }

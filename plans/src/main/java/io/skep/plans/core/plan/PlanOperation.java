@@ -2,20 +2,19 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.apply.RefreshCache;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.format.SecretDigest;
-import io.skep.plans.core.model.Deciding;
-import io.skep.plans.core.model.Deciding.Decision;
-import io.skep.plans.core.model.Deciding.Question;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.PlanRounds.Round;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
+import io.skep.plans.core.refresh.RepeatedReads;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
@@ -25,9 +24,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,78 +57,46 @@ public final class PlanOperation {
             Optional<State> stored = context.store().load();
             State state = stored.orElseGet(() ->
                     new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
-            RefreshSnapshot refresh = refresh(topology, state, options);
-            onRefresh.accept(refresh);
-            Map<Address, Decision> decisions = decide(topology, state, refresh, options);
-            PlanResult draft = plan(topology, state, refresh, options, refresh.surveys(), decisions);
+            RepeatedReads reads = new RepeatedReads();
+            Round round = new PlanRounds(context, planner(state), state, options)
+                    .run(topology, current -> refresh(current, state, options, reads));
+            onRefresh.accept(round.refresh());
+            PlanResult draft = plan(round, state, options, round.refresh().surveys());
             if (stored.isEmpty()) {
                 storeLineage(state, draft);
             }
-            return replanWithSurveyedChanges(draft, topology, state, refresh, options, decisions);
+            return replanWithSurveyedChanges(draft, round, state, options);
         }
     }
 
     /** Plans against an empty state that is not stored. Only providers are asked; all else is taken to be absent. */
     public PlanResult runWithoutState(Topology topology, State empty, PlanOptions options) throws InterruptedException {
-        SortedMap<Address, Resource> provided = new TreeMap<>(topology.resources());
-        provided.keySet().removeIf(address -> !Kinds.isFromProvider(address.kind()));
-        RefreshSnapshot refresh = new Refresher(context).refresh(empty, provided, topology.name());
-        return plan(topology, empty, refresh, options, List.of(), decide(topology, empty, refresh, options));
-    }
-
-    /** Asks the planner's questions, all that are open at once, until none is left. */
-    private Map<Address, Decision> decide(Topology topology, State state, RefreshSnapshot refresh, PlanOptions options)
-            throws InterruptedException {
-        Map<Address, Decision> decisions = new HashMap<>();
-        if (refresh.observed().keySet().stream().noneMatch(address -> Kinds.isFromProvider(address.kind()))) {
-            return decisions;
-        }
-        ReadContext view = new Refresher(context).readContext(state, refresh);
-        List<Question> questions;
-        do {
-            questions =
-                    planner(state).questions(pinned(topology, refresh), state, refresh.observed(), options, decisions);
-            FanOut.map(
-                            questions,
-                            context.parallelism(),
-                            question -> ((Deciding) context.types().of(question.address())).decide(view, question))
-                    .forEach(decision -> decisions.put(decision.change().address(), decision));
-        } while (!questions.isEmpty());
-        return decisions;
+        RepeatedReads reads = new RepeatedReads();
+        Round round = new PlanRounds(context, planner(empty), empty, options).run(topology, current -> {
+            SortedMap<Address, Resource> provided = new TreeMap<>(current.resources());
+            provided.keySet().removeIf(address -> !Kinds.isFromProvider(address.kind()));
+            return new Refresher(context, IgnoredParts.UNKNOWN, reads).refresh(empty, provided, current.name());
+        });
+        return plan(round, empty, options, List.of());
     }
 
     private Planner planner(State state) {
         return new Planner(context.types(), context.rules(), context.resolver(), new SecretDigest(state.lineage()));
     }
 
-    private static Topology pinned(Topology topology, RefreshSnapshot refresh) {
-        TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
-        refresh.pinned()
-                .forEach((address, pinned) -> desired.computeIfPresent(
-                        address,
-                        (_, resource) -> resource.withSpec(resource.spec().overlaidWith(pinned.overrides()))));
-        return topology.with(desired);
-    }
-
     /**
      * Some rules know what to read from the hosts only once they see the changes, such as the size of a volume that moves. The
      * planner reads nothing, so it runs a second time with what they found. Returns the draft if they needed nothing.
      */
-    private PlanResult replanWithSurveyedChanges(
-            PlanResult draft,
-            Topology topology,
-            State state,
-            RefreshSnapshot refresh,
-            PlanOptions options,
-            Map<Address, Decision> decisions)
+    private PlanResult replanWithSurveyedChanges(PlanResult draft, Round round, State state, PlanOptions options)
             throws InterruptedException {
         if (!options.refresh() || draft.plan().isEmpty()) {
             return draft;
         }
-        List<Record> found = surveyChanges(draft.plan().get(), state, refresh);
-        List<Record> surveys =
-                Stream.concat(refresh.surveys().stream(), found.stream()).toList();
-        return found.isEmpty() ? draft : plan(topology, state, refresh, options, surveys, decisions);
+        List<Record> found = surveyChanges(draft.plan().get(), state, round.refresh());
+        List<Record> surveys = Stream.concat(round.refresh().surveys().stream(), found.stream())
+                .toList();
+        return found.isEmpty() ? draft : plan(round, state, options, surveys);
     }
 
     private List<Record> surveyChanges(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
@@ -162,14 +127,14 @@ public final class PlanOperation {
         }
     }
 
-    private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options) throws InterruptedException {
-        boolean usesTopology =
-                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY;
+    private RefreshSnapshot refresh(Topology topology, State state, PlanOptions options, RepeatedReads reads)
+            throws InterruptedException {
+        boolean usesTopology = options.usesTopology();
         State moved = MovedResources.of(topology, state, context.types()).state();
         Directives directives = usesTopology ? topology.directives() : Directives.NONE;
         SortedMap<Address, Resource> desired = usesTopology ? topology.resources() : new TreeMap<>();
         RefreshSnapshot refresh = new Refresher(
-                        context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()))
+                        context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()), reads)
                 .refresh(moved, desired, topology.name(), directives, options.refresh());
         boolean mayOmitLoads = options.isPartial()
                 || refresh.observed().entrySet().stream()
@@ -187,27 +152,30 @@ public final class PlanOperation {
                 refresh.observed(),
                 new RefreshCache(),
                 _ -> false,
-                pinned(topology, refresh).resources());
+                new Round(topology, refresh, new Decisions()).pinned().resources());
         List<Record> surveys = new ArrayList<>(refresh.surveys());
         surveys.add(PreloadedServices.read(view));
         return new RefreshSnapshot(refresh.observed(), refresh.outputs(), refresh.pinned(), surveys);
     }
 
-    private PlanResult plan(
-            Topology topology,
-            State state,
-            RefreshSnapshot refresh,
-            PlanOptions options,
-            List<Record> surveys,
-            Map<Address, Decision> decisions) {
+    private PlanResult plan(Round round, State state, PlanOptions options, List<Record> surveys) {
         TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();
-        refresh.pinned().forEach((address, pinned) -> diagnostics.put(address, pinned.diagnostics()));
+        round.refresh().pinned().forEach((address, pinned) -> diagnostics.put(address, pinned.diagnostics()));
         PlanResult result = planner(state)
-                .plan(pinned(topology, refresh), state, refresh.observed(), options, diagnostics, surveys, decisions);
+                .plan(
+                        round.pinned(),
+                        state,
+                        round.refresh().observed(),
+                        options,
+                        diagnostics,
+                        surveys,
+                        round.decisions());
         return new PlanResult(
                 result.plan().map(plan -> plan.withWarningTexts(context.redactor()::redactOwn)),
                 result.diagnostics(),
                 result.failedConditions(),
-                result.priorOutputs());
+                result.priorOutputs(),
+                round.topology(),
+                result.values());
     }
 }

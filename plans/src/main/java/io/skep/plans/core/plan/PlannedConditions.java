@@ -8,9 +8,13 @@ import io.skep.plans.core.plan.PlanMetadata.Conditions;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -30,11 +34,25 @@ record PlannedConditions(
         Diagnostics diagnostics,
         SortedMap<Address, List<Diagnostic>> failedConditions) {
 
-    /** Evaluates and returns the conditions of the given resources. */
-    SortedMap<Address, Conditions> evaluateConditions(SortedSet<Address> resources) {
+    /** Evaluates and returns the conditions of the given resources, and the open rules of variables. */
+    SortedMap<Address, Conditions> evaluateConditions(SortedSet<Address> resources, boolean partial) {
         TreeMap<Address, Conditions> conditions = new TreeMap<>();
+        // A variable's rules are also preconditions of each resource that uses it, and are reported once.
+        Set<Condition> failedRules = Collections.newSetFromMap(new IdentityHashMap<>());
         directives.lifecycles().forEach((address, lifecycle) -> {
-            if (resources.contains(address) && hasConditions(lifecycle)) {
+            if (address.is(Kinds.VARIABLE) && !partial) {
+                List<Condition> rules = evaluate(address, "Validation", lifecycle.preconditions());
+                if (failedConditions.containsKey(address)) {
+                    failedRules.addAll(lifecycle.preconditions());
+                } else if (rules.stream().anyMatch(rule -> rule.verdict() == Condition.Verdict.UNKNOWN)) {
+                    conditions.put(address, new Conditions(rules, List.of()));
+                }
+            }
+        });
+        directives.lifecycles().forEach((address, lifecycle) -> {
+            if (resources.contains(address)
+                    && hasConditions(lifecycle)
+                    && lifecycle.preconditions().stream().noneMatch(failedRules::contains)) {
                 conditions.put(
                         address,
                         new Conditions(

@@ -7,10 +7,9 @@ import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.diff.Provisioners;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Deciding.Decision;
-import io.skep.plans.core.model.Deciding.Question;
 import io.skep.plans.core.model.DependencyOrder;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
@@ -32,8 +31,6 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -41,6 +38,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -63,31 +61,32 @@ public final class Planner {
 
     /** Computes the changes, then their steps, then the order of the steps. */
     public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> observed, PlanOptions options) {
-        return plan(topology, state, observed, options, new TreeMap<>(), List.of(), Map.of());
+        return plan(topology, state, observed, options, new TreeMap<>(), List.of(), new Decisions());
     }
 
-    /** Returns the questions that can be asked, given the decisions so far. The plan can be made once there are none. */
-    List<Question> questions(
+    /**
+     * Leaves in {@code pass} the questions that can be asked, given the decisions so far. The plan can be made once there are none.
+     *
+     * @return a function that resolves every part of a value that is known by now
+     */
+    UnaryOperator<Value> ask(
             Topology topology,
             State state,
             SortedMap<Address, Observed> observed,
             PlanOptions options,
-            Map<Address, Decision> decisions) {
+            Decisions pass) {
         PlanInputs inputs = inputs(topology, MovedResources.of(topology, state, types), observed, options);
         DependencyOrder order = DependencyOrder.of(inputs.desiredDependencies());
-        Decisions known = new Decisions(decisions, true);
+        ChangePlanner changePlanner = new ChangePlanner(inputs, pass);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY && order.cycle().isEmpty()) {
-            new ChangePlanner(inputs, known).plan(order.order());
+            changePlanner.plan(order.order(), new UnresolvedBlocks(topology.evaluation(), inputs));
         }
-        return known.questions();
+        return changePlanner::resolveKnown;
     }
 
     private PlanInputs inputs(
             Topology topology, MovedResources moves, SortedMap<Address, Observed> observed, PlanOptions options) {
-        SortedMap<Address, Resource> desired =
-                options.mode() == PlanOptions.Mode.NORMAL || options.mode() == PlanOptions.Mode.IMPORT_ONLY
-                        ? topology.resources()
-                        : new TreeMap<>();
+        SortedMap<Address, Resource> desired = options.usesTopology() ? topology.resources() : new TreeMap<>();
         return new PlanInputs(
                 desired,
                 moves.state(),
@@ -107,45 +106,69 @@ public final class Planner {
             PlanOptions options,
             SortedMap<Address, List<Diagnostic>> refreshDiagnostics,
             List<Record> surveys,
-            Map<Address, Decision> decisions) {
+            Decisions decisions) {
         Diagnostics diagnostics = new Diagnostics();
-        validate(topology, options).forEach(diagnostics::add);
+        // These may be due to the gaps of an incomplete topology.
+        Diagnostics ofWhole = new Diagnostics();
+        validate(topology, options).forEach(ofWhole::add);
         MovedResources moves = MovedResources.of(topology, state, types);
-        moves.diagnostics().forEach(diagnostics::add);
+        moves.diagnostics().forEach(ofWhole::add);
         PlanInputs initialInputs = inputs(topology, moves, observed, options);
         DependencyOrder dependencyOrder = DependencyOrder.of(initialInputs.desiredDependencies());
         dependencyOrder
                 .cycle()
                 .ifPresent(cycle -> diagnostics.add(dependencyCycleError(cycle, initialInputs.desired())));
-        ChangePlanner changePlanner = new ChangePlanner(initialInputs, new Decisions(decisions, false));
+        ChangePlanner changePlanner = new ChangePlanner(initialInputs, decisions.pass(false));
+        UnresolvedBlocks unresolved = new UnresolvedBlocks(topology.evaluation(), initialInputs);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
-            changePlanner.plan(dependencyOrder.order());
+            changePlanner.plan(dependencyOrder.order(), unresolved);
         }
         PlanInputs inputs = initialInputs.withDesiredSpecs(changePlanner.specs());
         BlockOwners owners = new BlockOwners(inputs);
         SortedSet<Address> selected = TargetSelection.select(
-                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), diagnostics);
+                inputs, owners, changePlanner.changes(), PreloadedServices.among(surveys), ofWhole);
+        List<Diagnostic> evaluation = unresolved.check(selected, changePlanner.changes());
+        if (evaluation.stream().noneMatch(Diagnostic::isError)) {
+            diagnostics.addAll(ofWhole);
+        }
         filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
+        Provisioners.check(
+                        topology.directives(),
+                        filter(changePlanner.changes(), selected).values())
+                .forEach(diagnostics::add);
         new PreventDestroy(inputs, owners, changePlanner.changes(), changePlanner::stableOutputs)
                 .check(selected)
                 .forEach(diagnostics::add);
         selected.stream()
-                .filter(decisions::containsKey)
-                .flatMap(address -> Objects.requireNonNull(decisions.get(address)).diagnostics().stream())
+                .flatMap(address -> decisions.diagnostics(address).stream())
                 .forEach(diagnostics::add);
         filter(refreshDiagnostics, selected).values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .forEach(diagnostics::add);
+        if (!diagnostics.hasErrors() || !unresolved.onlyAwaitsValues()) {
+            evaluation.forEach(diagnostics::add);
+        }
         if (diagnostics.hasErrors()) {
-            return new PlanResult(Optional.empty(), diagnostics, new TreeMap<>(), state.outputs());
+            return new PlanResult(
+                    Optional.empty(),
+                    diagnostics,
+                    new TreeMap<>(),
+                    state.outputs(),
+                    topology,
+                    changePlanner::resolveKnown);
         }
         SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
         Optional<Plan> plan = options.isStateOnly()
                 ? Optional.of(buildStateOnlyPlan(topology, moves, inputs, selected, diagnostics))
                 : buildPlan(topology, moves, inputs, changePlanner, selected, surveys, diagnostics, failedConditions);
         return new PlanResult(
-                plan.filter(_ -> !diagnostics.hasErrors()), diagnostics, failedConditions, state.outputs());
+                plan.filter(_ -> !diagnostics.hasErrors()),
+                diagnostics,
+                failedConditions,
+                state.outputs(),
+                topology,
+                changePlanner::resolveKnown);
     }
 
     private Optional<Plan> buildPlan(
@@ -182,7 +205,7 @@ public final class Planner {
                 !options.refresh(),
                 entries,
                 importIds(inputs, selected),
-                conditions.evaluateConditions(selected),
+                conditions.evaluateConditions(selected, options.isPartial()),
                 conditions.evaluateChecks(),
                 rules.stream()
                         .map(rule -> rule.forecast(context))
@@ -392,6 +415,7 @@ public final class Planner {
             DeferredValues values = inputs.options().isPartial()
                     ? DeferredValues.beforeChanges(inputs.resolver(), known)
                     : new DeferredValues(inputs.resolver(), known);
+            outputs.putAll(new UnresolvedBlocks(topology.evaluation(), inputs).keptOutputs());
             topology.outputs().forEach((name, value) -> outputs.put(name, values.resolveKnown(value)));
         } else if (inputs.options().isPartial()) {
             outputs.putAll(inputs.state().outputs());

@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 public final class Refresher {
     private final OperationContext context;
     private final IgnoredParts ignored;
+    private final RepeatedReads reads;
 
     /**
      * The observations and outputs that one refresh collected.
@@ -79,6 +80,11 @@ public final class Refresher {
     }
 
     public Refresher(OperationContext context, IgnoredParts ignored) {
+        this(context, ignored, new RepeatedReads());
+    }
+
+    public Refresher(OperationContext context, IgnoredParts ignored, RepeatedReads reads) {
+        this.reads = reads;
         this.context = context;
         this.ignored = ignored;
     }
@@ -234,7 +240,9 @@ public final class Refresher {
             try {
                 Optional<Resource> resource = Optional.ofNullable(desired.get(address));
                 RefreshTarget target = target(address, resource);
-                Observed observation = read(address, target);
+                Observed observation = resource.isPresent() && Kinds.isFromProvider(address.kind())
+                        ? readOnce(resource.get(), target)
+                        : read(address, target);
                 if (observation instanceof Observed.Present present && readStored) {
                     target.stored().ifPresent(stored -> context.redactor().registerObserved(present.values(), stored));
                 }
@@ -249,6 +257,28 @@ public final class Refresher {
                         .onEvent(new Event.RefreshFinished(
                                 address, Duration.between(start, context.clock().now())));
             }
+        }
+
+        private Observed readOnce(Resource resource, RefreshTarget target) throws InterruptedException {
+            Address address = resource.address();
+            if (address.is(Kinds.DATA)
+                    && resource.dependencies().stream()
+                            .anyMatch(
+                                    dependency -> directives.lifecycle(address).awaits(dependency)
+                                            && view.observed(dependency) instanceof Observed.Absent)) {
+                return new Observed.Absent();
+            }
+            List<Object> inputs = List.of(
+                    target,
+                    Optional.ofNullable(directives.imports().get(address)),
+                    resource.dependencies().stream()
+                            .filter(dependency -> dependency.is(Kinds.PROVIDER))
+                            .map(view::observed)
+                            .toList());
+            Optional<Observed> earlier = reads.find(address, inputs);
+            Observed observation = earlier.isPresent() ? earlier.get() : read(address, target);
+            reads.add(address, inputs, observation);
+            return observation;
         }
 
         private Observed read(Address address, RefreshTarget target) throws InterruptedException {

@@ -1,7 +1,9 @@
 package io.skep.plans.core.runtime;
 
 import io.skep.plans.core.model.Deciding;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ValueResolver;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
@@ -22,7 +24,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** Resolves unknown and secret values, at any depth of nesting. Thread-safe. */
 public final class DeferredValues {
@@ -63,6 +64,13 @@ public final class DeferredValues {
         return new DeferredValues(resolver, outputs, _ -> {}, true);
     }
 
+    /** Creates an instance for the outputs that a state holds. */
+    public static DeferredValues ofState(ValueResolver resolver, State state) {
+        return new DeferredValues(
+                resolver,
+                address -> state.resource(address).map(ResourceState::outputs).orElse(Entries.NONE));
+    }
+
     /** Resolves every unknown value that can already be computed. The others stay unknown, and secrets stay secret. */
     public Value resolveKnown(Value value) {
         return switch (value) {
@@ -75,34 +83,15 @@ public final class DeferredValues {
 
     private Value resolveUnknown(Later later) {
         try {
-            return resolver.resolve(later.source(), this::output)
-                    .map(found -> withKnownParts(later, found))
-                    .orElse(later);
+            return later.equals(OpaqueValues.UNKNOWN)
+                    ? later
+                    : resolver.resolve(later.source(), this::output).orElse(later);
         } catch (UserError e) {
-            if (beforeChanges && later.origins().stream().anyMatch(Origin::isFromProvider)) {
+            if (beforeChanges) {
                 return later;
             }
             throw e;
         }
-    }
-
-    /** Returns what is known of a value. Each other part becomes an unknown value that takes that part from the whole. */
-    private static Value withKnownParts(Later whole, Value found) {
-        if (!OpaqueValues.containsUnknown(found)) {
-            return found;
-        }
-        Function<Value, Later> part = key -> new Later(
-                new Value.Source("value[key]", Entries.NONE.with("value", whole).with("key", key)), whole.origins());
-        if (found instanceof Entries(var entries)) {
-            TreeMap<String, Value> parts = new TreeMap<>(entries);
-            parts.replaceAll((key, inner) -> withKnownParts(part.apply(new Text(key)), inner));
-            return new Entries(parts);
-        }
-        return found instanceof Items(var items)
-                ? new Items(IntStream.range(0, items.size())
-                        .mapToObj(index -> withKnownParts(part.apply(Numeric.of(index)), items.get(index)))
-                        .toList())
-                : whole;
     }
 
     /** Applies {@link #resolveKnown(Value)} to each entry. */
@@ -118,7 +107,7 @@ public final class DeferredValues {
     /** Resolves and reveals a single value, like {@link #reveal(Entries)}. */
     public Value reveal(Value value) {
         return switch (value) {
-            case Later(Value.Source source, var _) -> reveal(compute(source));
+            case Later(Value.Source source, var _, var _) -> reveal(compute(source));
             case Masked(var _, Value.Source source) -> revealSecret(compute(source));
             case Secret secret -> revealSecret(secret);
             case Items _, Entries _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> mapChildren(value, this::reveal);
@@ -129,6 +118,7 @@ public final class DeferredValues {
     public Value unmask(Value value) {
         return value instanceof Masked(var _, Value.Source source)
                 ? resolver.resolve(source, this::output)
+                        .filter(found -> !OpaqueValues.containsUnknown(found))
                         .<Value>map(found -> new Secret(unwrap(found), source))
                         .orElse(value)
                 : mapChildren(value, this::unmask);
@@ -142,6 +132,7 @@ public final class DeferredValues {
 
     private Value compute(Value.Source source) {
         return resolver.resolve(source, this::output)
+                .filter(found -> OpaqueValues.leaves(found).noneMatch(Later.class::isInstance))
                 .orElseThrow(() -> new UserError("The value of " + source.expression()
                         + " is unknown, because the resource that it refers to has no such output."
                         + " Run `skep plan` and `skep apply` again."));
@@ -181,7 +172,7 @@ public final class DeferredValues {
         TreeMap<String, Value> changed = new TreeMap<>();
         entries.entries().forEach((key, value) -> {
             Value mapped = mapper.apply(value);
-            if (!mapped.equals(value)) {
+            if (value instanceof Later || !mapped.equals(value)) {
                 changed.put(key, mapped);
             }
         });

@@ -24,9 +24,10 @@ public final class PlanWorkspace {
 
     /** Returns the topology with the workspace among its sources. */
     public static Topology recordIn(Topology topology, Workspace workspace) {
-        if (workspace.isDefault()) {
-            return topology;
-        }
+        return workspace.isDefault() ? topology : topology.map(each -> withSource(each, workspace));
+    }
+
+    private static Topology withSource(Topology topology, Workspace workspace) {
         SortedMap<String, String> sources = new TreeMap<>(topology.sources());
         sources.put(SOURCE, workspace.name());
         return new Topology(
@@ -36,7 +37,8 @@ public final class PlanWorkspace {
                 sources,
                 topology.variables(),
                 topology.digest(),
-                topology.directives());
+                topology.directives(),
+                topology.evaluation());
     }
 
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */

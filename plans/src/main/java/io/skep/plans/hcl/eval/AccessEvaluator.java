@@ -13,6 +13,7 @@ import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Entries;
@@ -69,6 +70,7 @@ final class AccessEvaluator {
                 scope,
                 List.of(source),
                 OperandDepth.SHALLOW,
+                outlineOf(source, new Text(access.name())),
                 operands -> readAttribute(operands.getFirst(), access, scope));
     }
 
@@ -81,7 +83,12 @@ final class AccessEvaluator {
                 scope,
                 List.of(source, key),
                 OperandDepth.SHALLOW,
+                outlineOf(source, key),
                 operands -> element(operands.get(0), operands.get(1)));
+    }
+
+    private static Outline outlineOf(Value source, Value key) {
+        return source instanceof Later later ? later.outline().part(key) : Outline.NONE;
     }
 
     /**

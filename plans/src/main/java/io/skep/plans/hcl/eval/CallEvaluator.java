@@ -10,6 +10,7 @@ import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Function;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.eval.function.Outside;
+import io.skep.plans.text.eval.function.ResultTypes;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -110,7 +111,15 @@ final class CallEvaluator {
             arguments.addAll(expandFinalArgument(last, call, scope));
         }
         OperandDepth depth = function.looksDeep(arguments) ? OperandDepth.DEEP : OperandDepth.SHALLOW;
-        return strict.apply(call, call.arguments(), scope, arguments, depth, function::call);
+        List<Value> inspected = function.inspected(arguments);
+        if (depth == OperandDepth.SHALLOW
+                && inspected.size() < arguments.size()
+                && inspected.stream().noneMatch(OpaqueValues::isUnknown)
+                && arguments.stream().noneMatch(OpaqueValues::isSecret)) {
+            Value result = strict.run(call, call.arguments(), scope, arguments, function::call);
+            return strict.deferParts(call, scope, arguments, result);
+        }
+        return strict.apply(call, call.arguments(), scope, arguments, depth, ResultTypes.of(name), function::call);
     }
 
     private List<Value> expandFinalArgument(Value last, FunctionCall call, Scope scope) {
@@ -181,7 +190,9 @@ final class CallEvaluator {
         requireArgumentCount(call, 1);
         try {
             Value value = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
-            return OpaqueValues.containsUnknown(value) ? strict.defer(call, scope, List.of(value)) : new Bool(true);
+            return OpaqueValues.containsUnknown(value)
+                    ? strict.defer(call, scope, List.of(value), ResultTypes.of("can"))
+                    : new Bool(true);
         } catch (EvaluationFailure _) {
             // can() returns false if its argument fails to evaluate.
             return new Bool(false);
@@ -243,7 +254,7 @@ final class CallEvaluator {
 
     /**
      * Every plan stores the text of the topology and its non-sensitive variables, so a value derived only from those
-     * cannot be kept secret, and {@code sensitive} rejects it.
+     * cannot be kept secret, and {@code sensitive} rejects it. A published module cannot be edited, so there it is only hidden.
      */
     private Value sensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
@@ -256,6 +267,11 @@ final class CallEvaluator {
         Expression argument = call.arguments().getFirst();
         Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
         if (!reevaluating && !OpaqueValues.containsSecret(value) && isStoredInPlainText(argument, scope, visited)) {
+            if (OpaqueValues.isEmpty(value)) {
+                return value;
+            } else if (call.range().isInTerraformFile()) {
+                return strict.wrapSensitive(call, scope, value);
+            }
             throw new EvaluationFailure(List.of(Diagnostic.error(
                             "Secret in the topology",
                             "This value comes from the topology's files or from a variable that is not sensitive."

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Builds the {@link Source} from which an unknown or sensitive value is recomputed later. A source consists of the text
@@ -107,7 +108,7 @@ final class Captures {
             Optional<String> key = switch (step) {
                 case ReferenceFinder.PathStep.Name(String name) -> Optional.of(name);
                 case ReferenceFinder.PathStep.Key(Expression keyExpression) ->
-                    Conversions.toText(evaluator.evaluateOrThrow(keyExpression, scope))
+                    Conversions.toText(evaluator.evaluateIfNeeded(keyExpression, scope))
                             .map(Value.Text::text);
             };
             if (key.isEmpty()) {
@@ -151,6 +152,14 @@ final class Captures {
                 && value instanceof Entries entries
                 && entries.entries().containsKey(path.getFirst())) {
             put(tree.subtree(name), path.getFirst(), entries.get(path.getFirst()), path.subList(1, path.size()));
+        } else if (!path.isEmpty()
+                && value instanceof Value.Items(var items)
+                && path.getFirst().matches("0|[1-9]\\d{0,8}")
+                && Integer.parseInt(path.getFirst()) < items.size()
+                && OpaqueValues.containsUnknown(value)) {
+            CaptureTree list = tree.subtree(name);
+            list.isList = true;
+            put(list, path.getFirst(), items.get(Integer.parseInt(path.getFirst())), path.subList(1, path.size()));
         } else {
             tree.putLeaf(name, value);
         }
@@ -160,6 +169,8 @@ final class Captures {
     private static final class CaptureTree {
         private final Map<String, Value> leaves = new TreeMap<>();
         private final Map<String, CaptureTree> subtrees = new TreeMap<>();
+
+        private boolean isList;
 
         void putLeaf(String name, Value value) {
             leaves.put(name, value);
@@ -171,9 +182,21 @@ final class Captures {
 
         Entries toEntries() {
             TreeMap<String, Value> entries = new TreeMap<>();
-            subtrees.forEach((name, tree) -> entries.put(name, tree.toEntries()));
+            subtrees.forEach((name, tree) -> entries.put(name, tree.isList ? tree.toItems() : tree.toEntries()));
             entries.putAll(leaves);
             return new Entries(entries);
+        }
+
+        /** The elements that the expression does not read are null. */
+        private Value toItems() {
+            Entries elements = toEntries();
+            int last = elements.entries().keySet().stream()
+                    .mapToInt(Integer::parseInt)
+                    .max()
+                    .orElseThrow();
+            return new Value.Items(IntStream.rangeClosed(0, last)
+                    .mapToObj(index -> elements.get(String.valueOf(index)))
+                    .toList());
         }
     }
 }

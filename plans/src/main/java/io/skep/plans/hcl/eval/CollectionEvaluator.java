@@ -13,7 +13,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
@@ -22,7 +21,6 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -169,35 +167,16 @@ final class CollectionEvaluator {
         return value;
     }
 
-    /**
-     * Evaluates the condition of a for-expression. It may be unknown only because of a provider, as in Terraform. If the
-     * condition is sensitive, returns it as a {@link Secret}.
-     */
+    /** Evaluates the condition of a for-expression, which may be unknown or sensitive. */
     private Value evaluateCondition(@Nullable Expression condition, Scope scope) {
         if (condition == null) {
             return new Value.Bool(true);
         }
         Value value = evaluator.evaluateOrThrow(condition, scope);
-        if (OpaqueValues.containsUnknown(value)) {
-            if (waitsForProvider(value)) {
-                return value;
-            }
-            throw EvaluationFailure.of(
-                    "Condition known only after apply",
-                    "The elements of a collection must be known at plan time, but this condition depends on "
-                            + OpaqueValues.describeUnknown(value) + ".",
-                    condition.range(),
-                    condition,
-                    scope);
+        if (!OpaqueValues.isUnknown(value)) {
+            OperatorEvaluator.requireBool(OpaqueValues.reveal(value), condition, scope);
         }
-        OperatorEvaluator.requireBool(OpaqueValues.reveal(value), condition, scope);
         return value;
-    }
-
-    /** An unknown value without origins comes from a provider's plan. */
-    private static boolean waitsForProvider(Value value) {
-        SortedSet<Value.Origin> origins = OpaqueValues.origins(List.of(value));
-        return value instanceof Later && (origins.isEmpty() || origins.stream().anyMatch(Value.Origin::isFromProvider));
     }
 
     private static boolean isTrue(Value condition) {

@@ -88,7 +88,13 @@ public final class EvaluationFailure extends RuntimeException {
                 case Root.Plain(Value value) -> followPath(value, reference.names());
                 case Root.Group group
                 when !reference.names().isEmpty() ->
-                    group.member(reference.names().getFirst(), Optional.empty())
+                    // The key spares the group from evaluating its other members, one of which may be in progress.
+                    group.member(
+                                    reference.names().getFirst(),
+                                    reference.names().stream()
+                                            .skip(1)
+                                            .findFirst()
+                                            .map(Value.Text::new))
                             .flatMap(value -> followPath(
                                     value,
                                     reference

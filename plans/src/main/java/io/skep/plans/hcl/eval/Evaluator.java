@@ -25,6 +25,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Numeric;
@@ -55,6 +56,7 @@ public final class Evaluator {
     private final CollectionEvaluator collections = new CollectionEvaluator(this, strict);
     private final SensitiveValues sensitiveValues = new SensitiveValues();
     private final CallEvaluator calls;
+    private final boolean reevaluating;
     private int depth;
 
     public Evaluator(Functions functions) {
@@ -63,6 +65,7 @@ public final class Evaluator {
 
     private Evaluator(Functions functions, boolean reevaluating) {
         this.functions = functions;
+        this.reevaluating = reevaluating;
         this.calls = new CallEvaluator(this, strict, reevaluating);
     }
 
@@ -141,6 +144,19 @@ public final class Evaluator {
     /** Returns the sensitive values of all evaluations so far. */
     public SensitiveValues sensitiveValues() {
         return sensitiveValues;
+    }
+
+    boolean isReevaluating() {
+        return reevaluating;
+    }
+
+    /** Returns the value of a part that an unknown condition may never select, or an unknown one if it has none. */
+    Value evaluateIfNeeded(Expression expression, Scope scope) {
+        try {
+            return evaluateOrThrow(expression, scope);
+        } catch (EvaluationFailure _) {
+            return OpaqueValues.UNKNOWN; // It fails again if it is selected.
+        }
     }
 
     EvaluationBudget budget() {

@@ -13,6 +13,7 @@ import io.skep.plans.hcl.syntax.UnaryOperator;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -43,6 +44,9 @@ final class OperatorEvaluator {
      */
     private static final int MAX_EXACT_DIGITS = 70;
 
+    private static final Outline BOOL = Outline.ofResult(new Bool(false));
+    private static final Outline NUMBER = Outline.ofResult(Value.Numeric.of(0));
+
     private final Evaluator evaluator;
     private final StrictEvaluation strict;
 
@@ -59,6 +63,7 @@ final class OperatorEvaluator {
                 scope,
                 List.of(operand),
                 OperandDepth.SHALLOW,
+                unary.operator() == UnaryOperator.NOT ? BOOL : NUMBER,
                 operands -> applyUnary(unary.operator(), operands.getFirst()));
     }
 
@@ -68,13 +73,24 @@ final class OperatorEvaluator {
         }
         List<Value> operands = evaluator.evaluateAll(List.of(binary.left(), binary.right()), scope);
         boolean isEquality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
+        if (isEquality && differ(operands.get(0), operands.get(1))) {
+            return new Bool(binary.operator() == BinaryOperator.NOT_EQUAL);
+        }
         return strict.apply(
                 binary,
                 List.of(binary.left(), binary.right()),
                 scope,
                 operands,
                 isEquality ? OperandDepth.DEEP : OperandDepth.SHALLOW,
+                "+-*/%".contains(binary.operator().symbol()) ? NUMBER : BOOL,
                 values -> applyBinary(binary.operator(), values.get(0), values.get(1)));
+    }
+
+    /** A list or an object is not null, whatever it holds. */
+    private static boolean differ(Value left, Value right) {
+        return Outline.differ(left, right)
+                || (left instanceof Value.Nothing && (right instanceof Value.Items || right instanceof Value.Entries))
+                || (right instanceof Value.Nothing && (left instanceof Value.Items || left instanceof Value.Entries));
     }
 
     private Value evaluateLogical(Binary binary, Scope scope) {
@@ -87,22 +103,30 @@ final class OperatorEvaluator {
                 return left instanceof Secret ? strict.wrapSensitive(binary, scope, result) : result;
             }
         }
-        Value right = evaluator.evaluateOrThrow(binary.right(), scope);
+        Value right = OpaqueValues.isUnknown(left)
+                ? evaluator.evaluateIfNeeded(binary.right(), scope)
+                : evaluator.evaluateOrThrow(binary.right(), scope);
+        // Before the plan is asked, the left side may still turn out to be sensitive or invalid.
+        if (evaluator.isReevaluating() && OpaqueValues.isUnknown(left) && right.equals(new Bool(shortCircuitValue))) {
+            return right;
+        }
         return strict.apply(
                 binary,
                 List.of(binary.left(), binary.right()),
                 scope,
                 List.of(left, right),
                 OperandDepth.SHALLOW,
+                BOOL,
                 values -> new Bool(requireBool(values.get(1), binary.right(), scope)));
     }
 
     Value evaluateConditional(Conditional conditional, Scope scope) {
         Value condition = evaluator.evaluateOrThrow(conditional.condition(), scope);
         if (OpaqueValues.containsUnknown(condition)) {
-            Value whenTrue = evaluator.evaluateOrThrow(conditional.whenTrue(), scope);
-            Value whenFalse = evaluator.evaluateOrThrow(conditional.whenFalse(), scope);
-            return strict.defer(conditional, scope, List.of(condition, whenTrue, whenFalse));
+            Value whenTrue = evaluator.evaluateIfNeeded(conditional.whenTrue(), scope);
+            Value whenFalse = evaluator.evaluateIfNeeded(conditional.whenFalse(), scope);
+            return strict.defer(
+                    conditional, scope, List.of(condition, whenTrue, whenFalse), Outline.ofEither(whenTrue, whenFalse));
         }
         boolean isTrue = requireBool(OpaqueValues.reveal(condition), conditional.condition(), scope);
         Value selected = evaluator.evaluateOrThrow(isTrue ? conditional.whenTrue() : conditional.whenFalse(), scope);
@@ -139,13 +163,14 @@ final class OperatorEvaluator {
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
         Optional<Value> unified = Unification.unifyWith(selected, other);
-        return unified.orElseThrow(() -> EvaluationFailure.of(
-                "Inconsistent conditional result types",
-                "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)
-                        + " and the other is " + ValuePrinter.describeType(other) + ".",
-                conditional.range(),
-                conditional,
-                scope));
+        return unified.map(value -> strict.deferParts(conditional, scope, List.of(selected, other), value))
+                .orElseThrow(() -> EvaluationFailure.of(
+                        "Inconsistent conditional result types",
+                        "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)
+                                + " and the other is " + ValuePrinter.describeType(other) + ".",
+                        conditional.range(),
+                        conditional,
+                        scope));
     }
 
     /** Converts a known, unwrapped condition to a boolean. */

@@ -5,6 +5,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Secret;
@@ -46,16 +47,32 @@ final class StrictEvaluation {
             List<Value> operands,
             OperandDepth depth,
             Function<List<Value>, Value> operation) {
+        return apply(node, operandExpressions, scope, operands, depth, Outline.NONE, operation);
+    }
+
+    /**
+     * Applies an operation whose result has a known outline. The operation may return {@link OpaqueValues#UNKNOWN} for any part
+     * of its result.
+     */
+    Value apply(
+            Expression node,
+            List<? extends Expression> operandExpressions,
+            Scope scope,
+            List<Value> operands,
+            OperandDepth depth,
+            Outline result,
+            Function<List<Value>, Value> operation) {
         boolean isSensitive = operands.stream()
                 .anyMatch(value ->
                         depth == OperandDepth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
         boolean deep = isSensitive || depth == OperandDepth.DEEP;
         if (operands.stream()
                 .anyMatch(value -> deep ? OpaqueValues.containsUnknown(value) : OpaqueValues.isUnknown(value))) {
-            return defer(node, scope, operands);
+            return defer(node, scope, operands, result);
         }
         if (!isSensitive) {
-            return run(node, operandExpressions, scope, operands, operation);
+            Value value = run(node, operandExpressions, scope, operands, operation);
+            return deep ? value : deferParts(node, scope, operands, value);
         }
         List<Value> revealed = operands.stream().map(OpaqueValues::reveal).toList();
         return wrapSensitive(
@@ -67,7 +84,19 @@ final class StrictEvaluation {
      * are known.
      */
     Later defer(Expression node, Scope scope, List<Value> operands) {
-        return new Later(Captures.captureSource(evaluator, node, scope), OpaqueValues.origins(operands));
+        return defer(node, scope, operands, Outline.NONE);
+    }
+
+    Later defer(Expression node, Scope scope, List<Value> operands, Outline outline) {
+        return new Later(
+                Captures.captureSource(evaluator, node, scope),
+                OpaqueValues.origins(operands),
+                evaluator.isReevaluating() ? outline.asPlanned() : outline);
+    }
+
+    /** Returns a result in which each {@link OpaqueValues#UNKNOWN} is that part of the deferred expression. */
+    Value deferParts(Expression node, Scope scope, List<Value> operands, Value result) {
+        return OpaqueValues.withPartsOf(() -> defer(node, scope, operands), result);
     }
 
     /** Wraps the value of an expression in a secret. The value must not contain unknown parts. */
@@ -77,7 +106,7 @@ final class StrictEvaluation {
                 .add(new Secret(OpaqueValues.reveal(inner), Captures.captureSource(evaluator, node, scope)));
     }
 
-    private Value run(
+    Value run(
             Expression node,
             List<? extends Expression> operandExpressions,
             Scope scope,

@@ -8,6 +8,7 @@ import io.skep.plans.hcl.syntax.TemplatePart;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Text;
@@ -37,7 +38,11 @@ final class TemplateEvaluator {
             throw EvaluationFailure.combine(fragments.failures);
         }
         if (fragments.values.stream().anyMatch(OpaqueValues::containsUnknown)) {
-            return strict.defer(template, scope, fragments.values);
+            List<Value> start =
+                    fragments.values.stream().takeWhile(Text.class::isInstance).toList();
+            // A combining character may follow, and change the last one.
+            String text = Evaluator.normalize(join(start)).replaceFirst("[\\p{L}\\p{M}\\p{N}<=>]\\z", "");
+            return strict.defer(template, scope, fragments.values, Outline.ofResult(new Text(text)));
         }
         return strict.apply(
                 template,

@@ -6,6 +6,7 @@ import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -136,10 +138,34 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
         if (hidden || schema.is(Trait.SENSITIVE) || (derived && schema.isReadOnly())) {
             Value plain = plain(schema, value, (inner, part) -> plain(inner, part));
             return OpaqueValues.containsUnknown(plain)
-                    ? OpaqueValues.UNKNOWN
+                    ? unknown(schema)
                     : isEmpty(plain) ? plain : StoredSecret.of(plain);
         }
         return plain(schema, value, (inner, part) -> expose(inner, part, false, derived));
+    }
+
+    private static Value unknown(ValueSchema schema) {
+        return OpaqueValues.UNKNOWN.with(outline(schema));
+    }
+
+    /** Returns what a schema tells about a value. Some schemas are vast, so it stops at a depth. */
+    public static Outline outline(ValueSchema schema) {
+        return Outline.like(example(schema, 3));
+    }
+
+    private static Value example(ValueSchema schema, int depth) {
+        return switch (depth == 0 ? Shape.DYNAMIC : schema.shape()) {
+            case STRING -> Values.text("");
+            case NUMBER -> Values.number(0);
+            case BOOL -> Values.bool(false);
+            case LIST, SET -> new Items(List.of(example(schema.elements().getFirst(), depth - 1)));
+            case MAP -> Entries.of(Map.of("*", example(schema.elements().getFirst(), depth - 1)));
+            case OBJECT ->
+                Entries.of(schema.attributes().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, attribute -> example(attribute.getValue(), depth - 1))));
+            case DYNAMIC, TUPLE -> Value.NOTHING;
+        };
     }
 
     private static Value plain(ValueSchema schema, Value value) {
@@ -148,6 +174,9 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
 
     /** Converts one level of a value to the form that expressions expect. */
     private static Value plain(ValueSchema schema, Value value, BiFunction<ValueSchema, Value, Value> parts) {
+        if (value instanceof Later) {
+            return unknown(schema);
+        }
         if (schema.shape() == Shape.DYNAMIC && value instanceof Entries typed) {
             return plain(ValueSchema.ofType(typed.get("type")), typed.get("value"), parts);
         }

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds and unwraps the values that operations cannot inspect directly: unknown values and sensitive values. */
@@ -45,6 +48,14 @@ public final class OpaqueValues {
     /** Returns whether the value or any part of it is sensitive. */
     public static boolean containsSecret(Value value) {
         return anyMatch(value, OpaqueValues::isSecret);
+    }
+
+    /** Returns whether a value is null, an empty string or an empty collection, none of which is a secret. */
+    public static boolean isEmpty(Value value) {
+        return value instanceof Value.Nothing
+                || value.equals(new Value.Text(""))
+                || value.equals(Entries.NONE)
+                || Conversions.toList(value).filter(List::isEmpty).isPresent();
     }
 
     /** Returns the resource outputs that the unknown parts of the values depend on. */
@@ -87,6 +98,32 @@ public final class OpaqueValues {
             case Secret secret -> collectOrigins(secret.inner(), origins);
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Masked _ -> {}
         }
+    }
+
+    /**
+     * Replaces each {@link #UNKNOWN} in a value by an unknown value that can be computed: it takes that part from the whole.
+     *
+     * @param whole gives an unknown value that becomes {@code partial} with nothing left unknown
+     */
+    public static Value withPartsOf(Supplier<Later> whole, Value partial) {
+        if (!anyMatch(partial, UNKNOWN::equals)) {
+            return partial;
+        }
+        Later parent = whole.get();
+        Function<Value, Supplier<Later>> part = key -> () -> new Later(
+                new Value.Source(
+                        "value[key]", Entries.NONE.with("value", parent).with("key", key)),
+                parent.origins());
+        if (partial instanceof Entries(var entries)) {
+            TreeMap<String, Value> parts = new TreeMap<>(entries);
+            parts.replaceAll((key, inner) -> withPartsOf(part.apply(new Value.Text(key)), inner));
+            return new Entries(parts);
+        } else if (partial instanceof Items(var items)) {
+            return new Items(IntStream.range(0, items.size())
+                    .mapToObj(index -> withPartsOf(part.apply(Value.Numeric.of(index)), items.get(index)))
+                    .toList());
+        }
+        return partial instanceof Later unknown ? parent.with(unknown.outline()) : parent;
     }
 
     /** Returns one entry of a map. If the map is sensitive as a whole, so is the entry. */

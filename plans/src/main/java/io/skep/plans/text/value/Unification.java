@@ -13,22 +13,29 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Converts values to a common type where the language requires one: for the branches of a conditional and the elements
  * of a list or map.
  *
- * <p>Strings take precedence over numbers and booleans. Null, unknown and sensitive values match every type. Lists of
+ * <p>Strings take precedence over numbers and booleans. Null and sensitive values match every type. An unknown value counts by its {@link Outline}, and a part whose
+ * conversion depends on one becomes {@link OpaqueValues#UNKNOWN}. Lists of
  * equal length and objects with equal keys are unified position by position, and others by the common type of all their
  * elements. Collections whose elements have no common type stay unchanged.
  */
 public final class Unification {
 
+    private static final Text ANY_TEXT = new Text("");
+
     private Unification() {}
 
     /** Converts the first value to the type it has in common with the other. Returns empty if there is none. */
     public static Optional<Value> unifyWith(Value value, Value other) {
-        return unify(List.of(value, other)).map(List::getFirst);
+        return other instanceof Nothing
+                ? Optional.of(value)
+                : unify(List.of(value, other)).map(List::getFirst);
     }
 
     /**
@@ -36,6 +43,60 @@ public final class Unification {
      * unify with each other only if a string is present, and then become strings.
      */
     public static Optional<List<Value>> unify(List<Value> values) {
+        Optional<List<Value>> known = unifyKnown(values);
+        if (known.isEmpty() || values.size() < 2 || values.stream().noneMatch(OpaqueValues::containsUnknown)) {
+            return known;
+        }
+        // What is not certain stands for a string, the only type to which anything is converted.
+        List<Value> least = unifyExamples(values, _ -> Value.NOTHING);
+        List<Value> most = unifyExamples(values, outline -> outline.planned() ? Value.NOTHING : ANY_TEXT);
+        return Optional.of(IntStream.range(0, values.size())
+                .mapToObj(index -> converted(values.get(index), least.get(index), most.get(index)))
+                .toList());
+    }
+
+    /** A mismatch is left to be reported once the values are known. */
+    private static List<Value> unifyExamples(List<Value> values, Function<Outline, Value> untyped) {
+        List<Value> examples =
+                values.stream().map(value -> example(value, untyped)).toList();
+        return unifyKnown(examples).orElse(examples);
+    }
+
+    private static Value example(Value value, Function<Outline, Value> untyped) {
+        if (value instanceof Value.Later(var _, var _, Outline outline)) {
+            return outline.hasType() ? outline.example() : untyped.apply(outline);
+        }
+        return OpaqueValues.mapElements(value, part -> example(part, untyped));
+    }
+
+    /** Returns a value with {@link OpaqueValues#UNKNOWN} for each part whose conversion has to wait. */
+    private static Value converted(Value value, Value least, Value most) {
+        if (value instanceof Value.Later(var _, var _, Outline outline)) {
+            return outline.hasType() && outline.example().equals(most)
+                    ? value
+                    : OpaqueValues.UNKNOWN.with(new Outline(withoutTexts(least), outline.notNull(), outline.planned()));
+        } else if (value instanceof Items(var items) && least instanceof Items low && most instanceof Items high) {
+            return new Items(IntStream.range(0, items.size())
+                    .mapToObj(index -> converted(
+                            items.get(index),
+                            low.items().get(index),
+                            high.items().get(index)))
+                    .toList());
+        } else if (value instanceof Entries(var entries)
+                && least instanceof Entries low
+                && most instanceof Entries high) {
+            TreeMap<String, Value> parts = new TreeMap<>(entries);
+            parts.replaceAll((key, part) -> converted(part, low.get(key), high.get(key)));
+            return new Entries(parts);
+        }
+        return least.equals(most) || least instanceof Text ? least : OpaqueValues.UNKNOWN;
+    }
+
+    private static Value withoutTexts(Value example) {
+        return example instanceof Text ? ANY_TEXT : OpaqueValues.mapElements(example, Unification::withoutTexts);
+    }
+
+    private static Optional<List<Value>> unifyKnown(List<Value> values) {
         List<Value> concrete =
                 values.stream().filter(value -> !matchesAnyType(value)).toList();
         if (concrete.size() < 2) {
@@ -114,7 +175,7 @@ public final class Unification {
         for (int index = 0; index < rows.getFirst().size(); index++) {
             int column = index;
             Optional<List<Value>> unifiedColumn =
-                    unify(rows.stream().map(row -> row.get(column)).toList());
+                    unifyKnown(rows.stream().map(row -> row.get(column)).toList());
             if (unifiedColumn.isEmpty()) {
                 return Optional.empty();
             }
@@ -127,7 +188,7 @@ public final class Unification {
 
     /** Unifies all elements of all rows to a single type. */
     private static Optional<List<List<Value>>> unifyAllElements(List<List<Value>> rows) {
-        return unify(rows.stream().flatMap(List::stream).toList()).map(unified -> {
+        return unifyKnown(rows.stream().flatMap(List::stream).toList()).map(unified -> {
             List<List<Value>> split = new ArrayList<>();
             int from = 0;
             for (List<Value> row : rows) {

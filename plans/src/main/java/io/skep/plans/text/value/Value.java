@@ -194,9 +194,36 @@ public sealed interface Value {
      * An unknown value, shown as {@code (known after apply)}. It is computed from {@code source} once the resource
      * outputs in {@code origins} are available.
      */
-    record Later(Source source, SortedSet<Origin> origins) implements Value {
+    record Later(Source source, SortedSet<Origin> origins, Outline outline) implements Value {
         public Later {
             origins = Collections.unmodifiableSortedSet(new TreeSet<>(origins));
+        }
+
+        public Later(Source source, SortedSet<Origin> origins) {
+            this(source, origins, Outline.NONE);
+        }
+
+        /** Returns a reference to an output. */
+        public static Later of(Origin origin, Outline outline) {
+            return new Later(
+                    new Source(origin.resource() + "." + origin.output(), Entries.NONE),
+                    new TreeSet<>(List.of(origin)),
+                    outline);
+        }
+
+        public Later with(Outline other) {
+            return new Later(source, origins, other);
+        }
+
+        /** Leaves out the outline, so that a value equals its stored form. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Later later && source.equals(later.source) && origins.equals(later.origins);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(source.expression(), origins);
         }
     }
 

@@ -123,6 +123,10 @@ class FunctionValueTest {
             cidrhost("10.0.0.0/8", 258)   => "10.0.1.2"
             cidrhost("fd00::/64", 10)   => "fd00::a"
             cidrhost("10.1.2.3/24", -2)   => "10.1.2.254"
+            cidrcontains("10.0.0.0/8", "10.1.0.0/16")   => true
+            cidrcontains("10.0.0.0/8", "11.0.0.1")   => false
+            base64gunzip(base64gzip("a b"))   => "a b"
+            urldecode("a+b%2Fc")   => "a b/c"
             cidrnetmask("10.0.0.0/12")   => "255.240.0.0"
             cidrsubnet("10.0.0.0/16", 8, 3)   => "10.0.3.0/24"
             cidrsubnet("fd00:1::/32", 16, 255)   => "fd00:1:ff::/48"

@@ -171,11 +171,9 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void rejects_an_unknown_for_condition_and_names_its_dependency() {
-        assertThat(evaluator.errors("[for x in [1] : x if host.web.address == \"\"]"))
-                .contains("1:22")
-                .contains("Condition known only after apply")
-                .contains("depends on the output \"address\" of host.web");
+    void an_unknown_for_condition_makes_the_collection_unknown() {
+        assertThat(OpaqueValues.describeUnknown(evaluator.value("[for x in [1] : x if host.web.address == \"\"]")))
+                .isEqualTo("the output \"address\" of host.web");
     }
 
     @Test
@@ -209,7 +207,7 @@ class OpaqueValuesTest {
             case Value.Text(String text) -> assertThat(text).doesNotContain("hunter2", "swordfish");
             case Items(var items) -> items.forEach(OpaqueValuesTest::assertNoPlainTextSecrets);
             case Entries(var entries) -> entries.values().forEach(OpaqueValuesTest::assertNoPlainTextSecrets);
-            case Later(Source source, var _) -> assertNoPlainTextSecrets(source.captured());
+            case Later(Source source, var _, var _) -> assertNoPlainTextSecrets(source.captured());
             case Secret secret -> assertNoPlainTextSecrets(secret.source().captured());
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Value.Masked _ -> {}
         }

@@ -46,13 +46,13 @@ class EveryFunctionTest {
             lookup({a = "b"}, "a", "c"), matchkeys(["a"], ["b"], ["b"]), merge({a = 1}, {b = 2}), one(["a"]), range(1, 3, 1)
             reverse(["a"]), setintersection(["a"], ["a"]), setproduct(["a"], ["b"]), setsubtract(["a"], ["b"]), setunion(["a"], ["b"])
             slice(["a", "b"], 0, 1), sort(["b", "a"]), sum([1, 2]), transpose({a = ["b"]}), values({a = 1}), zipmap(["a"], [1])
-            base64decode("YQ=="), base64encode("a"), base64gzip("a"), csvdecode("a\\n1"), jsondecode("1"), jsonencode([1])
+            base64decode("YQ=="), base64encode("a"), base64gzip("a"), base64gunzip("H4sIAAAAAAAA/wMAAAAAAAAAAAA="), urldecode("a"), csvdecode("a\\n1"), jsondecode("1"), jsonencode([1])
             textdecodebase64("YQ==", "UTF-8"), textencodebase64("a", "UTF-8"), urlencode("a b"), yamldecode("a: 1"), yamlencode("a")
             base64sha256("a"), base64sha512("a"), md5("a"), sha1("a"), sha256("a"), sha512("a"), uuidv5("dns", "a")
             abspath("a"), basename("a/b"), dirname("a/b"), file("hello.txt"), filebase64("hello.txt"), filebase64sha256("hello.txt")
             filebase64sha512("hello.txt"), fileexists("hello.txt"), filemd5("hello.txt"), fileset("sub", "*"), filesha1("hello.txt")
             filesha256("hello.txt"), filesha512("hello.txt"), pathexpand("a"), templatefile("sole.tftpl", {value = "a"})
-            cidrhost("10.0.0.0/8", 1), cidrnetmask("10.0.0.0/8"), cidrsubnet("10.0.0.0/8", 8, 1), cidrsubnets("10.0.0.0/8", 8, 8)
+            cidrhost("10.0.0.0/8", 1), cidrcontains("10.0.0.0/8", "10.0.0.1"), cidrnetmask("10.0.0.0/8"), cidrsubnet("10.0.0.0/8", 8, 1), cidrsubnets("10.0.0.0/8", 8, 8)
             formatdate("DD", "2026-11-21T10:00:00Z"), plantimestamp(), timeadd("2026-11-21T10:00:00Z", "1h")
             timecmp("2026-11-21T10:00:00Z", "2026-11-21T11:00:00Z"), can("a"), issensitive("a"), nonsensitive("a")
             sensitive(pathexpand("a")), tobool(true), tolist(["a"]), tomap({a = 1}), tonumber(1), toset(["a"]), tostring("a"), try("a")
@@ -127,9 +127,14 @@ class EveryFunctionTest {
 
         Value result = evaluate(parse(substitution.text), Map.of("hidden", unknown));
 
+        if (substitution.text.matches("coalesce(list)?\\(.*, hidden\\)")) {
+            // The first argument decides, so the second is not needed.
+            assertThat(result).isEqualTo(evaluate(parse(substitution.text), Map.of("hidden", plainValue)));
+            return;
+        }
         assertThat(OpaqueValues.containsUnknown(result)).isTrue();
         assertThat(OpaqueValues.origins(List.of(result))).containsExactlyElementsOf(unknown.origins());
-        if (result instanceof Later(Source source, var _)
+        if (result instanceof Later(Source source, var _, var _)
                 && !source.expression().equals("host.a.address")) {
             TreeMap<String, Value> known = new TreeMap<>(source.captured().entries());
             known.replaceAll((_, value) -> value.equals(unknown) ? plainValue : value);

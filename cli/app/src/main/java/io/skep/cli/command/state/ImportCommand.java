@@ -65,8 +65,8 @@ public final class ImportCommand extends TopologyCommand {
 
     private ExitCode importResource(Address target, CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
-        Topology withImport =
-                topology.with(topology.directives().withOnlyImport(target, new Import(id, "the command line")));
+        Topology withImport = topology.map(
+                each -> each.with(each.directives().withOnlyImport(target, new Import(id, "the command line"))));
         PlanOptions importOptions = new PlanOptions(
                 List.of(target.toString()), List.of(), List.of(), PlanOptions.Mode.IMPORT_ONLY, false, true);
         Optional<Plan> planned = session.plan(withImport, loaded, importOptions);

@@ -6,7 +6,7 @@ import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;
-import io.skep.plans.core.config.eval.ExpressionResolver;
+import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.eval.ExpressionSession;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -16,17 +16,13 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
-import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -50,13 +46,17 @@ public final class ConsoleCommand extends ChildCommand {
         DiagnosticRenderer renderer =
                 new DiagnosticRenderer(Sources.NONE, terminal.style().diagnosticStyle(), 78);
         Diagnostics diagnostics = new Diagnostics();
+        DeferredValues state = DeferredValues.ofState(
+                new TopologyValueResolver(
+                        skep().directory(), skep().environment(), skep().providerCatalog(), TreeMap::new),
+                skep().state().orElseGet(() -> State.empty("", "")));
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep().environment(), diagnostics)
                 .withProviders(skep().providerCatalog())
-                .expressionSession(skep().directory(), variables.inputs(skep().directory()));
+                .expressionSession(skep().directory(), variables.inputs(skep().directory()), state::resolveKnown);
         diagnostics.forEach(diagnostic -> context.err().println(renderer.render(diagnostic)));
         boolean failed = diagnostics.hasErrors();
-        Optional<State> state = skep().state();
+
         printPrompt(terminal);
         BufferedReader lines = UserFiles.reader(context.in());
         for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
@@ -76,7 +76,7 @@ public final class ConsoleCommand extends ChildCommand {
     }
 
     private boolean printResult(
-            ExpressionSession.EvaluationResult result, Optional<State> state, DiagnosticRenderer renderer) {
+            ExpressionSession.EvaluationResult result, DeferredValues state, DiagnosticRenderer renderer) {
         PrintWriter err = err();
         for (Diagnostic diagnostic : result.diagnostics()) {
             err.println(renderer.render(diagnostic));
@@ -86,32 +86,18 @@ public final class ConsoleCommand extends ChildCommand {
         }
         err.flush();
         result.value()
-                .map(value -> resolveFromState(value, state))
+                .map(value -> resolve(value, state))
                 .ifPresent(value -> out().println(OutputView.renderValue(value)));
         out().flush();
         return result.value().isPresent();
     }
 
-    /**
-     * Replaces "known after apply" values with those in the state. Returns the value unchanged unless the state has all
-     * of them.
-     */
-    private Value resolveFromState(Value value, Optional<State> state) {
-        if (state.isEmpty() || !OpaqueValues.containsUnknown(value)) {
-            return value;
-        }
-        ExpressionResolver resolver = new ExpressionResolver(
-                (address, name) -> findOutput(state.get(), address, name),
-                Map.of(),
-                Functions.in(skep().directory()).with(skep().providerCatalog()));
+    /** Returns a value as it is if it needs a sensitive variable, or does not evaluate with the state's values. */
+    private static Value resolve(Value value, DeferredValues stored) {
         try {
-            return resolver.resolve(value);
+            return stored.resolveKnown(value);
         } catch (UserError _) {
-            return value; // Not in the state yet, so it prints as "known after apply".
+            return value; // It prints as "known after apply".
         }
-    }
-
-    private static Optional<Value> findOutput(State state, Address address, String name) {
-        return state.resource(address).flatMap(resourceState -> DeferredValues.output(resourceState.outputs(), name));
     }
 }

@@ -80,7 +80,7 @@ public final class RehearseCommand extends TopologyCommand {
         } else if (plan.get().steps().isEmpty()) {
             session.reporter().hint("There is nothing to rehearse.");
         } else {
-            pending = Optional.of(PendingChange.of(topology, state, plan.get(), loaded.resolver()));
+            pending = Optional.of(PendingChange.of(session.plannedTopology(), state, plan.get(), loaded.resolver()));
         }
         return ExitCode.SUCCESS;
     }

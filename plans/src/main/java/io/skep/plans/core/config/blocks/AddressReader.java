@@ -203,7 +203,7 @@ public final class AddressReader {
 
     /** Evaluates an instance key and returns it as it is written in an address: a number, or a string in quotes. */
     private Optional<String> readKey(Expression expression, Scope scope) {
-        Optional<Value> value = evaluation.evaluate(expression, scope);
+        Optional<Value> value = evaluation.evaluateKnown(expression, scope);
         if (value.isEmpty()) {
             return Optional.empty();
         }

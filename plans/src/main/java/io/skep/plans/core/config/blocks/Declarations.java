@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The unevaluated declarations of a topology's documents, indexed by kind and name. */
 public final class Declarations {
@@ -38,6 +39,7 @@ public final class Declarations {
     private final List<Block> skepBlocks = new ArrayList<>();
     private final List<Block> directives = new ArrayList<>();
     private final SortedMap<String, Block> checks = new TreeMap<>();
+    private final List<Block> ephemerals = new ArrayList<>();
     private final ProviderDeclarations providers;
     private final Diagnostics diagnostics;
 
@@ -62,7 +64,8 @@ public final class Declarations {
      */
     public boolean hasSensitiveVariable() {
         return variables.values().stream()
-                .flatMap(block -> block.body().attribute("sensitive").stream())
+                .flatMap(block ->
+                        Stream.of("sensitive", "ephemeral").flatMap(name -> block.body().attribute(name).stream()))
                 .anyMatch(flag -> !(flag.expression() instanceof Literal.Bool literal) || literal.value());
     }
 
@@ -104,6 +107,10 @@ public final class Declarations {
         return directives;
     }
 
+    public List<Block> ephemerals() {
+        return ephemerals;
+    }
+
     public ProviderDeclarations providers() {
         return providers;
     }
@@ -138,7 +145,8 @@ public final class Declarations {
                 directives.add(block);
             }
             case "terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA -> providers.add(block);
-            case "ephemeral", "action" ->
+            case "ephemeral" -> ephemerals.add(block);
+            case "action" ->
                 diagnostics.error(
                         "Unsupported Terraform feature",
                         "skep does not support " + block.type() + " blocks.",

@@ -43,8 +43,6 @@ public final class ProviderDeclarations {
             "backend", "Configure the backend in skep { state { ... } }.",
             "cloud", "Configure the backend in skep { state { ... } }.",
             "encryption", "Configure encryption in skep { state { encryption { ... } } }.",
-            "provisioner", "Use a hook block, or a host setting such as file or package.",
-            "connection", "Use a hook block, or a host setting such as file or package.",
             "terraform_remote_state", "Pass the value as a variable.");
 
     /** A provider that a module needs. The constraint is empty if any version will do. */
@@ -206,9 +204,7 @@ public final class ProviderDeclarations {
         String type = block.labels().getFirst().text();
         String name = block.labels().getLast().text();
         boolean data = block.type().equals(Kinds.DATA);
-        block.body().blocks().stream()
-                .filter(ProviderDeclarations::isProvisioner)
-                .forEach(nested -> refuse(nested.type(), nested.header()));
+
         if (type.equals("terraform_remote_state")) {
             refuse(type, block.header());
         } else if (!data && !Kinds.isProviderResource(type)) {
@@ -231,10 +227,6 @@ public final class ProviderDeclarations {
         }
     }
 
-    private static boolean isProvisioner(Block block) {
-        return block.type().equals("provisioner") || block.type().equals("connection");
-    }
-
     private Optional<String> name(AttributeSyntax attribute, String expected) {
         Optional<String> name = readName(attribute.expression());
         if (name.isEmpty()) {
@@ -251,9 +243,7 @@ public final class ProviderDeclarations {
                 block.body().attributes().stream()
                         .filter(attribute -> !attribute.name().equals(metaArgument))
                         .toList(),
-                block.body().blocks().stream()
-                        .filter(nested -> !isProvisioner(nested))
-                        .toList(),
+                block.body().blocks(),
                 block.body().range());
         return new Block(
                 kind, block.typeRange(), List.of(new Label(name, block.header())), body, block.header(), block.range());

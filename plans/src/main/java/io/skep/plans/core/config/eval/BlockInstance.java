@@ -5,25 +5,35 @@ import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.SchemaDecoder.DecodedBody;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Origin;
-import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Value.Text;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One evaluated instance of a block. */
-record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> dependencies, Lifecycle lifecycle) {
+/**
+ * One evaluated instance of a block.
+ *
+ * @param unknown where the expressions are whose values have unknown parts
+ */
+record BlockInstance(
+        Address address,
+        DecodedBody decoded,
+        Set<SourceRange> unknown,
+        SortedSet<Address> dependencies,
+        Lifecycle lifecycle) {
 
     /** Returns a copy with the given lifecycle and the additional dependencies of that lifecycle. */
     BlockInstance withLifecycle(Lifecycle newLifecycle, SortedSet<Address> extraDependencies) {
         TreeSet<Address> merged = new TreeSet<>(dependencies);
         merged.addAll(extraDependencies);
-        return new BlockInstance(address, decoded, merged, newLifecycle);
+        return new BlockInstance(address, decoded, unknown, merged, newLifecycle);
     }
 
     /**
@@ -34,7 +44,7 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
         TreeMap<String, Value> value = new TreeMap<>(
                 type.isFromProvider() ? Map.of() : decoded.values().entries());
         for (String output : type.outputs(decoded.values())) {
-            value.put(output, unknownOutput(output));
+            value.put(output, Later.of(new Origin(address.toString(), output), type.outline(output)));
         }
         value.putAll(type.knownOutputs(address, decoded.values()).entries());
         if (!type.isFromProvider()) {
@@ -42,11 +52,5 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> de
             value.put(AttributeConversion.RESOURCE_KEY, new Text(address.toString()));
         }
         return new Entries(value);
-    }
-
-    private Later unknownOutput(String name) {
-        TreeSet<Origin> origins = new TreeSet<>();
-        origins.add(new Origin(address.toString(), name));
-        return new Later(new Source(address + "." + name, Entries.NONE), origins);
     }
 }

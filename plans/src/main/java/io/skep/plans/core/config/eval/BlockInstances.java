@@ -1,28 +1,32 @@
 package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.blocks.UnloadedType;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.ReferenceFinder;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SchemaDecoder;
 import io.skep.plans.schema.SchemaDecoder.DecodedBody;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Items;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,18 +163,37 @@ final class BlockInstances {
                 values.put(key, value);
             });
         }
-        Value value = switch (repetition.kind(block)) {
-            case SINGLE -> items.getFirst();
-            case COUNTED -> new Items(items);
-            case KEYED -> new Entries(values);
-        };
-        return new ReferenceCache(value, byKey);
+        return new ReferenceCache(repetition.kind(block).collect(items, values), byKey);
+    }
+
+    /** Returns the block's provisioners. */
+    List<Directives.Provisioner> provisioners() {
+        return block.body().blocks("provisioner").stream()
+                .filter(_ -> type.isFromProvider())
+                .map(provisioner -> new Directives.Provisioner(
+                        blockAddress(),
+                        provisioner
+                                .body()
+                                .attribute("when")
+                                .flatMap(when -> LifecycleReader.keyword(when.expression()))
+                                .equals(Optional.of("destroy")),
+                        provisioner.header()))
+                .toList();
     }
 
     private Optional<List<BlockInstance>> evaluateInstances() {
         if (type instanceof UnloadedType) {
             return Optional.empty();
         }
+        try {
+            return expand();
+        } catch (Unresolved e) {
+            validateWithoutInstances();
+            throw e;
+        }
+    }
+
+    private Optional<List<BlockInstance>> expand() {
         Optional<List<Repetition.Iteration>> iterations = repetition.expand(block, blockAddress(), scope.get());
         if (iterations.isEmpty()) {
             return Optional.empty();
@@ -184,11 +207,13 @@ final class BlockInstances {
         for (Repetition.Iteration iteration : iterations.get()) {
             Diagnostics diagnostics = new Diagnostics();
             AtomicBoolean complete = new AtomicBoolean(true);
+            Set<SourceRange> unknown = new HashSet<>();
             Lazy<DecodedBody> body = new Lazy<>(
                     iteration.address().toString(),
                     block.header(),
                     evaluation,
-                    () -> Optional.of(decode(iteration.scope().withValues(type.names()), diagnostics, complete)));
+                    () -> Optional.of(
+                            decode(iteration.scope().withValues(type.names()), diagnostics, complete, unknown)));
             Optional<DecodedBody> decoded = body.find();
             diagnostics.forEach(evaluation::report);
             valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
@@ -196,7 +221,7 @@ final class BlockInstances {
             dependencies.addAll(body.dependencies());
             decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
             dependencies.addAll(explicitDependencies);
-            decoded.map(values -> new BlockInstance(iteration.address(), values, dependencies, Lifecycle.NONE))
+            decoded.map(values -> new BlockInstance(iteration.address(), values, unknown, dependencies, Lifecycle.NONE))
                     .map(instance -> applyLifecycle(instance, iteration.scope()))
                     .map(instance ->
                             instance.address().is(Kinds.DATA) ? awaiting(instance, explicitDependencies) : instance)
@@ -224,7 +249,7 @@ final class BlockInstances {
      * reports mistakes before a change to {@code count} or {@code for_each} gives the block instances.
      */
     private boolean validateWithoutInstances() {
-        Body body = bodyWithoutLifecycle();
+        Body body = ownBody();
         if (DynamicBlocks.containsDynamicBlock(body)) {
             return true; // the blocks that a dynamic block generates depend on its values
         }
@@ -282,18 +307,43 @@ final class BlockInstances {
         return !block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty();
     }
 
-    private Body bodyWithoutLifecycle() {
-        if (!hasLifecycle()) {
+    private Body ownBody() {
+        if (block.body().blocks().isEmpty()) {
             return block.body();
         }
         List<Block> blocks = new ArrayList<>(block.body().blocks());
-        blocks.removeIf(nested -> nested.type().equals(LifecycleReader.BLOCK_TYPE));
+        blocks.removeIf(nested -> nested.type().equals(LifecycleReader.BLOCK_TYPE)
+                || (type.isFromProvider() && Set.of("provisioner", "connection").contains(nested.type())));
         return new Body(block.body().attributes(), blocks, block.body().range());
     }
 
-    private DecodedBody decode(Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete) {
+    /**
+     * Gives one of skep's own blocks what the plan knows of providers' values, so that it treats them as if they were typed. Outputs of
+     * skep's own kinds stay references for the planner: a rehearsal gives them the values of its copy.
+     */
+    private Value withProvidersValues(Value value, SourceRange range) {
+        if (OpaqueValues.origins(List.of(value)).stream().noneMatch(Value.Origin::isFromProvider)
+                || Stream.concat(
+                                block.body().attributes().stream()
+                                        .filter(attribute -> type.keepsReferences(attribute.name()))
+                                        .map(AttributeSyntax::range),
+                                block.body().blocks().stream()
+                                        .filter(nested -> type.keepsReferences(DynamicBlocks.typeOf(nested)))
+                                        .map(Block::range))
+                        .anyMatch(kept -> kept.contains(range))) {
+            return value;
+        }
+        return value instanceof Value.Later later
+                ? later.origins().stream().allMatch(Value.Origin::isFromProvider)
+                        ? evaluation.plannedSoFar(value, range)
+                        : value
+                : OpaqueValues.mapElements(value, part -> withProvidersValues(part, range));
+    }
+
+    private DecodedBody decode(
+            Scope instanceScope, Diagnostics diagnostics, AtomicBoolean complete, Set<SourceRange> unknown) {
         DynamicBlocks dynamic = new DynamicBlocks(evaluation, type.isFromProvider());
-        Body body = dynamic.expand(bodyWithoutLifecycle(), instanceScope);
+        Body body = dynamic.expand(ownBody(), instanceScope);
         complete.compareAndSet(true, dynamic.isComplete());
         return SchemaDecoder.decode(
                 body,
@@ -302,7 +352,11 @@ final class BlockInstances {
                 block.header(),
                 META_ARGUMENTS,
                 expression -> {
-                    Optional<Value> value = evaluation.evaluate(expression, dynamic.scope(expression, instanceScope));
+                    Optional<Value> value = evaluation
+                            .evaluate(expression, dynamic.scope(expression, instanceScope))
+                            .map(found ->
+                                    type.isFromProvider() ? found : withProvidersValues(found, expression.range()));
+                    value.filter(OpaqueValues::containsUnknown).ifPresent(_ -> unknown.add(expression.range()));
                     complete.compareAndSet(true, value.isPresent());
                     return value;
                 },

@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -20,29 +21,35 @@ import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Resolves the {@code depends_on} meta-argument: a list of references to blocks or instances, or of their addresses as
- * strings. The references only affect ordering and are not evaluated.
+ * strings. The references only affect ordering. A variable or local value stands for the resources that it refers to.
  */
 final class DependsOn {
 
     private final SortedMap<String, SortedMap<String, BlockInstances>> blocks;
     private final SortedMap<String, ModuleCalls> modules;
     private final ModuleLocation location;
+    private final Supplier<Scope> scope;
     private final EvaluationState evaluation;
 
     DependsOn(
             SortedMap<String, SortedMap<String, BlockInstances>> blocks,
             SortedMap<String, ModuleCalls> modules,
             ModuleLocation location,
+            Supplier<Scope> scope,
             EvaluationState evaluation) {
+        this.scope = scope;
         this.blocks = blocks;
         this.modules = modules;
         this.location = location;
@@ -78,6 +85,11 @@ final class DependsOn {
         Reference reference = references.getFirst();
         if (reference.root().equals("module")) {
             return resolveModule(reference, expression);
+        }
+        if (reference.root().equals("var") || reference.root().equals("local")) {
+            Lazy<Value> value = new Lazy<>(
+                    "depends_on", expression.range(), evaluation, () -> evaluation.evaluate(item, scope.get()));
+            return value.find().isPresent() ? List.copyOf(value.dependencies()) : List.of();
         }
         Map<String, BlockInstances> blocksByName = blocks.get(reference.root());
         if (blocksByName == null) {

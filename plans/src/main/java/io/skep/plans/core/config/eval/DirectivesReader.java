@@ -56,9 +56,18 @@ final class DirectivesReader {
         Directives toDirectives(
                 SortedMap<Address, Lifecycle> lifecycles,
                 List<DeclaredBlock> blocks,
-                SortedMap<Address, Address> generators) {
+                SortedMap<Address, Address> generators,
+                List<Directives.Provisioner> provisioners) {
             return new Directives(
-                    lifecycles, moves, removals, imports, checks, outputPreconditions, blocks, generators);
+                    lifecycles,
+                    moves,
+                    removals,
+                    imports,
+                    checks,
+                    outputPreconditions,
+                    blocks,
+                    generators,
+                    provisioners);
         }
     }
 
@@ -78,21 +87,33 @@ final class DirectivesReader {
     /** Reads the unlabeled directive blocks, the named {@code check} blocks and the preconditions of the outputs. */
     void read(List<Block> blocks, SortedMap<String, Block> checkBlocks, SortedMap<String, Block> outputs) {
         for (Block block : blocks) {
-            switch (block.type()) {
-                case "moved" -> readMoved(block);
-                case "removed" -> readRemoved(block);
-                default -> readImport(block);
-            }
+            evaluation.attemptAction(Address.of(block.type(), "block"), () -> {
+                switch (block.type()) {
+                    case "moved" -> readMoved(block);
+                    case "removed" -> readRemoved(block);
+                    default -> readImport(block);
+                }
+            });
         }
-        outputs.forEach(this::readOutputPreconditions);
+        outputs.forEach((name, block) ->
+                evaluation.attemptAction(location.address("output", name), () -> readOutputPreconditions(name, block)));
         checkBlocks.forEach((name, block) -> {
-            AllowedNames.check(block, Set.of(), Set.of("assert"), evaluation);
+            AllowedNames.check(block, Set.of(), Set.of("assert", Kinds.DATA), evaluation);
+            block.body()
+                    .blocks(Kinds.DATA)
+                    .forEach(data -> evaluation.report(Diagnostic.error(
+                                    "Unsupported Terraform feature",
+                                    "skep does not support a data block inside a check block.",
+                                    data.header())
+                            .withHint("Move it to the top level.")));
             if (block.body().blocks("assert").isEmpty()) {
                 evaluation.report(Diagnostic.error(
                         "Missing block", "A check block requires at least one assert { ... } block.", block.header()));
             }
-            collector.checks.add(
-                    new Check(location.qualify(name), new ConditionReader(evaluation).readAll(block, "assert", scope)));
+            evaluation.attemptAction(
+                    location.address("check", name),
+                    () -> collector.checks.add(new Check(
+                            location.qualify(name), new ConditionReader(evaluation).readAll(block, "assert", scope))));
         });
     }
 
@@ -223,7 +244,7 @@ final class DirectivesReader {
 
     private Optional<String> readId(Block block, Scope iteration) {
         Optional<String> id = requireAttribute(block, "id")
-                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration))
+                .flatMap(attribute -> evaluation.evaluateKnown(attribute.expression(), iteration))
                 .filter(value -> !(value instanceof Value.Later))
                 .flatMap(Conversions::toText)
                 .map(Value.Text::text);
@@ -242,7 +263,8 @@ final class DirectivesReader {
             return Optional.empty();
         }
         Optional<String> id = requireAttribute(block, "identity")
-                .flatMap(attribute -> evaluation.evaluate(attribute.expression(), iteration))
+                .flatMap(attribute ->
+                        evaluation.evaluateKnown(attribute.expression(), iteration, OpaqueValues::containsUnknown))
                 .filter(value -> value instanceof Value.Entries
                         && !OpaqueValues.containsUnknown(value)
                         && !OpaqueValues.containsSecret(value))

@@ -5,9 +5,11 @@ import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.BinaryOperator;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression.Binary;
 import io.skep.plans.hcl.syntax.Expression.ForTuple;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
@@ -51,7 +53,7 @@ final class DynamicBlocks {
     private final IdentityHashMap<Expression, Scope> scopes = new IdentityHashMap<>(0);
     private boolean complete = true;
 
-    /** If {@code mayDefer}, as for a provider's blocks, their number need not be known before apply. */
+    /** If {@code mayDefer}, as for a provider's blocks, their number may be unknown or sensitive. */
     DynamicBlocks(EvaluationState evaluation, boolean mayDefer) {
         this.evaluation = evaluation;
         this.mayDefer = mayDefer;
@@ -106,10 +108,27 @@ final class DynamicBlocks {
                 .toList();
         SourceRange range = blocks.getFirst().header();
         List<Expression> lists = blocks.stream().map(this::asList).toList();
-        return new AttributeSyntax(type, range, new FunctionCall("concat", range, lists, false, range), range);
+        // No block at all leaves the attribute unset, whereas an empty list tells some providers to remove everything.
+        Expression all = new Variable("blocks", range);
+        Expression notEmpty = new Binary(
+                call("length", List.of(all), range),
+                BinaryOperator.NOT_EQUAL,
+                range,
+                call("length", List.of(new TupleConstructor(List.of(), range)), range),
+                range);
+        Expression candidates = new TupleConstructor(List.of(call("concat", lists, range)), range);
+        return new AttributeSyntax(
+                type,
+                range,
+                call("one", List.of(new ForTuple(null, "blocks", candidates, all, notEmpty, range)), range),
+                range);
     }
 
-    private static String typeOf(Block block) {
+    private static Expression call(String function, List<Expression> arguments, SourceRange range) {
+        return new FunctionCall(function, range, arguments, false, range);
+    }
+
+    static String typeOf(Block block) {
         return block.type().equals(TopologyShapes.DYNAMIC) && !block.labels().isEmpty()
                 ? block.labels().getFirst().text()
                 : block.type();
@@ -163,8 +182,13 @@ final class DynamicBlocks {
             return List.of();
         }
         String type = dynamic.labels().getFirst().text();
-        Optional<Value> collection = evaluation.evaluate(forEach.get().expression(), scope);
-        if (mayDefer && collection.filter(Value.Later.class::isInstance).isPresent()) {
+        Optional<Value> collection = mayDefer
+                ? evaluation.evaluate(forEach.get().expression(), scope)
+                : evaluation.evaluateKnown(forEach.get().expression(), scope);
+        if (mayDefer
+                && collection
+                        .filter(value -> value instanceof Value.Later || value instanceof Value.Secret)
+                        .isPresent()) {
             deferred.add(type);
             return List.of();
         }
@@ -286,7 +310,7 @@ final class DynamicBlocks {
         }
         List<Label> labels = new ArrayList<>();
         for (Expression item : list.items()) {
-            Optional<Value> value = evaluation.evaluate(item, scope);
+            Optional<Value> value = evaluation.evaluateKnown(item, scope);
             Optional<Value.Text> text = value.filter(candidate -> !OpaqueValues.isUnknown(candidate))
                     .flatMap(Conversions::toText);
             if (text.isEmpty()) {

@@ -15,25 +15,27 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Values;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Re-evaluates values from their source expressions during apply. It handles two kinds of value: unknown values, which
+ * Re-evaluates values from their source expressions, with planned outputs while planning and with real ones during apply. It handles two kinds of value: unknown values, which
  * depend on resource outputs, and sensitive values, for which a plan or state file stores only the expression. It has
  * no side effects other than those of the functions that the expressions call. Every failure is thrown as a {@link
  * UserError}.
@@ -45,14 +47,6 @@ public final class ExpressionResolver {
     private static final Pattern OUTPUT_REFERENCE = Pattern.compile(
             "((?:module\\." + INSTANCE_REGEX + "\\.)*(?:data\\.)?[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
 
-    private static final class MissingOutputException extends UserError {
-        private static final long serialVersionUID = 1L;
-
-        MissingOutputException(String message) {
-            super(message);
-        }
-    }
-
     /** Provides the outputs of the resources that exist so far. */
     @FunctionalInterface
     public interface ResourceOutputs {
@@ -63,6 +57,7 @@ public final class ExpressionResolver {
     private final ResourceOutputs outputs;
     private final Map<String, Value> variables;
     private final Functions functions;
+    private final Map<String, Optional<Expression>> parsed;
 
     /**
      * Creates a resolver.
@@ -71,72 +66,43 @@ public final class ExpressionResolver {
      * @param functions the functions, bound to the topology's directory
      */
     public ExpressionResolver(ResourceOutputs outputs, Map<String, Value> variables, Functions functions) {
+        this.parsed = new ConcurrentHashMap<>();
         this.outputs = outputs;
         this.variables = Map.copyOf(variables);
         this.functions = functions;
     }
 
     /**
-     * Evaluates a source expression, looking up outputs by their origin. Returns empty if a required output does not
-     * exist yet. The plan executor calls this method.
+     * Evaluates a source expression as far as the outputs allow: only the parts that need a missing or unknown output stay unknown.
+     * Returns empty for a reference to an output that is missing.
      */
     public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputLookup) {
-        ExpressionResolver resolver = new ExpressionResolver(
-                (resource, name) -> outputLookup.apply(new Origin(resource.toString(), name)), variables, functions);
-        try {
+        Run run = new Run(outputLookup);
+        if (isVariable(source)) {
+            return Optional.of(run.secret(source));
+        } else if (source.captured().entries().isEmpty()) {
             Matcher reference = OUTPUT_REFERENCE.matcher(source.expression());
-            if (isVariable(source) || !source.captured().entries().isEmpty() || !reference.matches()) {
-                return known(isVariable(source) ? resolver.resolveSecret(source) : resolver.evaluate(source));
+            if (reference.matches()) {
+                return run.output(new Origin(reference.group(1), reference.group(2)));
             }
-            return known(resolver.resolve(resolver.output(new Origin(reference.group(1), reference.group(2)))));
-        } catch (MissingOutputException _) {
-            // This is not an error: the caller retries after more steps have finished.
-            return Optional.empty();
         }
-    }
-
-    /** A planned output may be unknown, or a collection with unknown parts. */
-    private static Optional<Value> known(Value value) {
-        return Optional.of(value)
-                .filter(found ->
-                        found instanceof Items || found instanceof Entries || !OpaqueValues.containsUnknown(found));
+        return Optional.of(run.evaluate(source));
     }
 
     /** Returns the value with all unknown parts resolved. Sensitive values stay sensitive. */
     public Value resolve(Value value) {
-        return switch (value) {
-            case Later _ when value.equals(OpaqueValues.UNKNOWN) -> value;
-            case Later(Source source, var origins) ->
-                source.captured().entries().isEmpty() && origins.size() == 1
-                        ? resolve(output(origins.first()))
-                        : evaluate(source);
-            case Masked masked -> resolveSecret(masked.source());
-            case Secret secret -> secret;
-            case Items(var items) -> new Items(items.stream().map(this::resolve).toList());
-            case Entries entries -> resolve(entries);
-            case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _ -> value;
-        };
+        Value resolved =
+                new Run(origin -> outputs.output(Address.parse(origin.resource()), origin.output())).resolve(value);
+        OpaqueValues.origins(List.of(resolved)).stream().findFirst().ifPresent(origin -> {
+            throw new UserError("The output \"" + origin.output() + "\" of " + origin.resource()
+                    + " is required but not known. Run `skep plan` again.");
+        });
+        return resolved;
     }
 
     /** Returns the entries with all unknown parts resolved. */
     public Entries resolve(Entries entries) {
-        TreeMap<String, Value> resolved = new TreeMap<>();
-        entries.entries().forEach((key, entryValue) -> resolved.put(key, resolve(entryValue)));
-        return new Entries(resolved);
-    }
-
-    private Value output(Origin origin) {
-        return outputs.output(Address.parse(origin.resource()), origin.output())
-                .orElseThrow(() -> new MissingOutputException("The output \"" + origin.output() + "\" of "
-                        + origin.resource() + " is required but not known. Run `skep plan` again."));
-    }
-
-    private Value resolveSecret(Source source) {
-        if (isVariable(source)) {
-            return new Secret(requireVariable(source.expression().substring(VARIABLE_PREFIX.length())), source);
-        }
-        Value value = evaluate(source);
-        return value instanceof Secret ? value : new Secret(OpaqueValues.reveal(value), source);
+        return (Entries) resolve((Value) entries);
     }
 
     private static boolean isVariable(Source source) {
@@ -153,54 +119,92 @@ public final class ExpressionResolver {
         return value;
     }
 
-    private Value evaluate(Source source) {
-        Diagnostics diagnostics = new Diagnostics();
-        SourceFile sourceFile = new SourceFile("(saved expression)", source.expression());
-        Optional<Expression> expression = HclSyntax.parseExpression(sourceFile, diagnostics);
-        Entries captured = resolve(source.captured());
-        Evaluator evaluator = Evaluator.forReevaluation(functions);
-        return expression
-                .flatMap(parsed -> switch (source.expression()) {
-                    case AttributeConversion.CONVERSION ->
-                        AttributeConversion.repeat(captured, parsed.range()).map(value -> new Secret(value, source));
-                    // A conversion may reorder a list, so it waits for all elements.
-                    case AttributeConversion.LATE_CONVERSION ->
-                        OpaqueValues.containsUnknown(captured)
-                                ? Optional.of(OpaqueValues.UNKNOWN)
-                                : AttributeConversion.finish(captured, parsed.range(), diagnostics);
-                    case TypeConversion.CONVERSION ->
-                        convertVariable(captured, evaluator, diagnostics).map(value -> new Secret(value, source));
-                    default -> evaluator.evaluate(parsed, Scope.ofValues(captured.entries()), diagnostics);
-                })
-                .orElseThrow(() -> new UserError("\"" + written(source) + "\" cannot be evaluated: "
-                        + diagnostics.list().stream()
-                                .map(problem -> problem.summary() + "; " + problem.detail())
-                                .collect(Collectors.joining(" "))));
+    /** One resolution. Expressions share the values of locals and variables, so it computes each of those once. */
+    private final class Run {
+        private final Function<Origin, Optional<Value>> lookup;
+        private final Evaluator evaluator = Evaluator.forReevaluation(functions);
+        private final IdentityHashMap<Value, Value> resolved = new IdentityHashMap<>();
+
+        Run(Function<Origin, Optional<Value>> lookup) {
+            this.lookup = lookup;
+        }
+
+        Value resolve(Value value) {
+            Value result = resolved.get(value);
+            if (result == null) {
+                result = switch (value) {
+                    case Later later when !later.source().captured().entries().isEmpty() -> evaluate(later.source());
+                    case Later later ->
+                        later.origins().stream()
+                                .findFirst()
+                                .flatMap(this::output)
+                                .orElseGet(() -> later.with(later.outline().asPlanned()));
+                    case Masked masked -> secret(masked.source());
+                    default -> OpaqueValues.mapElements(value, this::resolve);
+                };
+                resolved.put(value, result);
+            }
+            return result;
+        }
+
+        Optional<Value> output(Origin origin) {
+            return lookup.apply(origin)
+                    .map(found -> OpaqueValues.withPartsOf(() -> Later.of(origin, Outline.NONE), resolve(found)));
+        }
+
+        Value secret(Source source) {
+            if (isVariable(source)) {
+                return new Secret(requireVariable(source.expression().substring(VARIABLE_PREFIX.length())), source);
+            }
+            Value value = evaluate(source);
+            return value instanceof Secret || OpaqueValues.containsUnknown(value)
+                    ? value
+                    : new Secret(OpaqueValues.reveal(value), source);
+        }
+
+        Value evaluate(Source source) {
+            Diagnostics diagnostics = new Diagnostics();
+            Entries captured = (Entries) resolve(source.captured());
+            return parse(source.expression(), diagnostics)
+                    .flatMap(expression -> switch (source.expression()) {
+                        case AttributeConversion.CONVERSION ->
+                            AttributeConversion.repeat(captured, expression.range())
+                                    .map(value -> new Secret(value, source));
+                        case AttributeConversion.LATE_CONVERSION ->
+                            AttributeConversion.finish(captured, expression.range(), diagnostics);
+                        case TypeConversion.CONVERSION ->
+                            convert((Entries) OpaqueValues.reveal(captured), true, diagnostics)
+                                    .map(value -> new Secret(value, source));
+                        case TypeConversion.LATE_CONVERSION -> convert(captured, false, diagnostics);
+                        default -> evaluator.evaluate(expression, Scope.ofValues(captured.entries()), diagnostics);
+                    })
+                    .orElseThrow(() -> new UserError("\"" + written(source) + "\" cannot be evaluated: "
+                            + diagnostics.list().stream()
+                                    .map(problem -> problem.summary() + "; " + problem.detail())
+                                    .collect(Collectors.joining(" "))));
+        }
+
+        private Optional<Value> convert(Entries captured, boolean sensitive, Diagnostics diagnostics) {
+            TypeConstraintParser parser = new TypeConstraintParser(new EvaluationState(evaluator, diagnostics));
+            try {
+                return parse(Values.textOf(captured, "type").orElseThrow(), diagnostics)
+                        .map(type -> TypeConversion.repeat(captured, parser.parse(type), type.range(), sensitive));
+            } catch (EvaluationFailure failure) {
+                failure.diagnostics().forEach(diagnostics::add);
+                return Optional.empty();
+            }
+        }
+    }
+
+    private Optional<Expression> parse(String text, Diagnostics diagnostics) {
+        return parsed.computeIfAbsent(
+                text, _ -> HclSyntax.parseExpression(new SourceFile("(saved expression)", text), diagnostics));
     }
 
     /** Returns the expression as the user wrote it. */
     private static String written(Source source) {
-        return source.expression().equals(AttributeConversion.LATE_CONVERSION)
-                        && source.captured().get("value") instanceof Later inner
-                ? inner.source().expression()
+        return source.expression().startsWith("skep::") && source.captured().get("value") instanceof Later inner
+                ? written(inner.source())
                 : source.expression();
-    }
-
-    private static Optional<Value> convertVariable(Entries captured, Evaluator evaluator, Diagnostics diagnostics) {
-        SourceFile declaration =
-                new SourceFile("(saved type)", Values.textOf(captured, "type").orElseThrow());
-        TypeConstraintParser parser = new TypeConstraintParser(new EvaluationState(evaluator, diagnostics));
-        try {
-            return HclSyntax.parseExpression(declaration, diagnostics)
-                    .map(type -> TypeConversion.convert(
-                            OpaqueValues.reveal(captured.get("value")),
-                            parser.parse(type),
-                            "value",
-                            type.range(),
-                            true));
-        } catch (EvaluationFailure failure) {
-            failure.diagnostics().forEach(diagnostics::add);
-            return Optional.empty();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -9,6 +10,7 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.List;
@@ -76,7 +78,12 @@ public final class ExpressionSession {
     public EvaluationResult evaluate(Expression expression) {
         int previousCount = topologyDiagnostics.list().size();
         Diagnostics diagnostics = new Diagnostics();
-        Optional<Value> value = evaluator.evaluate(expression, scope, diagnostics);
+        Optional<Value> value;
+        try {
+            value = evaluator.evaluate(expression, scope, diagnostics);
+        } catch (Unresolved _) {
+            value = Optional.of(OpaqueValues.UNKNOWN);
+        }
         topologyDiagnostics.list().stream().skip(previousCount).forEach(diagnostics::add);
         return new EvaluationResult(value, diagnostics.list());
     }

@@ -37,8 +37,8 @@ final class LifecycleReader {
 
     static final String BLOCK_TYPE = "lifecycle";
 
-    private static final Set<String> ATTRIBUTES =
-            Set.of("prevent_destroy", "ignore_changes", "create_before_destroy", "replace_triggered_by");
+    private static final Set<String> ATTRIBUTES = Set.of(
+            "prevent_destroy", "ignore_changes", "create_before_destroy", "replace_triggered_by", Repetition.ENABLED);
     private static final Set<String> BLOCKS = Set.of("precondition", "postcondition");
 
     private final EvaluationState evaluation;
@@ -100,7 +100,9 @@ final class LifecycleReader {
     private Value readFlag(Block block, String name, Scope scope) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         Optional<Value> value = attribute
-                .flatMap(flag -> evaluation.evaluate(flag.expression(), scope))
+                .flatMap(flag -> name.equals("prevent_destroy")
+                        ? evaluation.evaluate(flag.expression(), scope)
+                        : evaluation.evaluateKnown(flag.expression(), scope))
                 .map(OpaqueValues::reveal);
         if (value.isPresent() && value.get() instanceof Value.Later && name.equals("prevent_destroy")) {
             return value.get();

@@ -60,9 +60,11 @@ final class ModuleCalls {
 
     /** Returns the evaluation of each instance. Reports errors and returns an empty list if the call is invalid. */
     List<ModuleEvaluation> modules() {
-        return calls.find().orElse(List.of()).stream()
-                .map(ModuleInstance::module)
-                .toList();
+        Optional<List<ModuleInstance>> found = evaluation.attempt(address, calls::find);
+        if (found.isEmpty()) {
+            evaluation.unresolved().add(address);
+        }
+        return found.orElse(List.of()).stream().map(ModuleInstance::module).toList();
     }
 
     /** Returns the blocks of each instance, and then those of a stand-in for the instances that there no longer are. */
@@ -71,7 +73,9 @@ final class ModuleCalls {
         if (withInstances) {
             modules().forEach(module -> declared.addAll(module.declaredBlocks(true)));
         }
-        if (!withInstances || repetition.kind(block) != Repetition.RepetitionKind.SINGLE) {
+        if (!withInstances
+                || repetition.kind(block) != Repetition.RepetitionKind.SINGLE
+                || modules().isEmpty()) {
             FormerInstances former = parent.formerInstances(block, address);
             sourceDirectory()
                     .ifPresent(directory -> parent.directories()
@@ -114,7 +118,10 @@ final class ModuleCalls {
         List<ModuleInstance> instances = calls.get();
         calls.dependencies().forEach(evaluation::addDependency);
         return switch (repetition.kind(block)) {
-            case SINGLE -> instances.getFirst().module().outputs(selected);
+            case SINGLE ->
+                instances.isEmpty()
+                        ? Value.NOTHING
+                        : instances.getFirst().module().outputs(selected);
             case COUNTED ->
                 new Items(instances.stream()
                         .<Value>map(call -> call.module().outputs(Optional.empty()))
@@ -213,6 +220,9 @@ final class ModuleCalls {
     }
 
     private void rejectNestedBlocks() {
-        AllowedNames.checkBlocks(block, Set.of(), evaluation);
+        AllowedNames.checkBlocks(block, Set.of(LifecycleReader.BLOCK_TYPE), evaluation);
+        block.body()
+                .blocks(LifecycleReader.BLOCK_TYPE)
+                .forEach(lifecycle -> AllowedNames.check(lifecycle, Set.of(Repetition.ENABLED), Set.of(), evaluation));
     }
 }

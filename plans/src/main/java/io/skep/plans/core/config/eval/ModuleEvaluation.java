@@ -57,6 +57,7 @@ final class ModuleEvaluation {
     private final SortedMap<String, Lazy<Value>> localValues = new TreeMap<>();
     private final SortedMap<String, Lazy<Value>> outputs;
     private final DependsOn dependsOn;
+    private final EphemeralBlocks ephemerals;
     private final ModuleProviders providers;
     private final Scope scope;
 
@@ -71,7 +72,8 @@ final class ModuleEvaluation {
         this.declarations = declarations;
         this.evaluation = shared.evaluation();
         this.variables = new Variables(declarations.variables(), variableValues, location, evaluation);
-        this.dependsOn = new DependsOn(blocks, modules, location, evaluation);
+        this.dependsOn = new DependsOn(blocks, modules, location, this::scope, evaluation);
+        this.ephemerals = new EphemeralBlocks(declarations.ephemerals(), location, this::scope, evaluation);
         LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(), this::instances);
         BiFunction<BlockType, Block, BlockInstances> instantiate = (type, block) ->
                 new BlockInstances(type, block, location, this::scope, evaluation, dependsOn, lifecycleReader);
@@ -136,7 +138,11 @@ final class ModuleEvaluation {
                         .values()
                         .forEach(block -> declared.addAll(DeclaredBlockReader.read(
                                 block,
-                                withInstances ? block.find().orElse(List.of()) : List.of(),
+                                withInstances
+                                        ? evaluation
+                                                .attempt(block.blockAddress(), block::find)
+                                                .orElse(List.of())
+                                        : List.of(),
                                 formerInstances(block.block(), block.blockAddress()),
                                 evaluation))));
         modules.values().forEach(calls -> declared.addAll(calls.declaredBlocks(withInstances)));
@@ -145,13 +151,14 @@ final class ModuleEvaluation {
 
     /** Evaluates every declaration, so that all errors are reported, and adds the resources to the assembly. */
     void assemble(ResourceAssembly assembly) {
-        variables.check(scope);
-        localValues.values().forEach(Lazy::find);
+        variables.check(scope, assembly);
+        localValues.forEach((name, value) -> evaluation.attempt(location.address("local", name), value::find));
+        evaluation.attemptAction(location.address("ephemeral", "block"), ephemerals::check);
         rejectRootOnlyBlocks();
         blocks.values().forEach(blocksByName -> blocksByName.values().forEach(assembly::add));
         modules.values().forEach(calls -> calls.modules().forEach(module -> module.assemble(assembly)));
         providers.assemble(assembly);
-        outputs.values().forEach(Lazy::find);
+        evaluatedOutputs();
         new DirectivesReader(evaluation, addressReader(), scope, location, assembly.collector())
                 .read(declarations.directives(), declarations.checks(), declarations.outputs());
     }
@@ -196,7 +203,9 @@ final class ModuleEvaluation {
     /** Returns the outputs that were evaluated successfully. */
     SortedMap<String, Value> evaluatedOutputs() {
         TreeMap<String, Value> values = new TreeMap<>();
-        outputs.forEach((name, lazy) -> lazy.find().ifPresent(value -> values.put(name, value)));
+        outputs.forEach((name, lazy) -> evaluation
+                .attempt(location.address("output", name), lazy::find)
+                .ifPresent(value -> values.put(name, value)));
         return values;
     }
 
@@ -227,8 +236,9 @@ final class ModuleEvaluation {
                 kind.equals(Kinds.DATA)
                         ? new ModuleProviders.DataSources(blocksByName)
                         : new BlockGroup<>(kind, blocksByName, BlockInstances::referenceValue)));
-        if (!declarations.providers().requirements().isEmpty()) {
-            roots.put("terraform", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
+        roots.put("terraform", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
+        if (!declarations.ephemerals().isEmpty()) {
+            roots.put("ephemeral", ephemerals);
         }
         for (BlockType type : shared.types()) {
             SortedMap<String, BlockInstances> blocksByName = new TreeMap<>();
@@ -289,6 +299,7 @@ final class ModuleEvaluation {
     private Entries paths() {
         TreeMap<String, Value> paths = new TreeMap<>();
         paths.put("topology", Values.text(shared.directory().toString()));
+        paths.put("cwd", Values.text(shared.directory().toString()));
         paths.put("root", Values.text("."));
         paths.put("module", Values.text(location.directory().isEmpty() ? "." : location.directory()));
         return new Entries(paths);

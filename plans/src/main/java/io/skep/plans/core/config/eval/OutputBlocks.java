@@ -56,7 +56,10 @@ final class OutputBlocks {
 
     private Optional<Value> evaluate(String name, Block block) {
         AllowedNames.check(
-                block, Set.of("value", "description", "sensitive", "depends_on"), Set.of("precondition"), evaluation);
+                block,
+                Set.of("value", "description", "sensitive", "depends_on", "ephemeral", "deprecated"),
+                Set.of("precondition"),
+                evaluation);
         if (block.body().attribute("depends_on").isPresent()) {
             dependsOn.addresses(block).forEach(evaluation::addDependency);
         }
@@ -66,7 +69,8 @@ final class OutputBlocks {
                     "Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
-        boolean sensitive = evaluation.constantFlag(block, "sensitive", false);
+        boolean sensitive = evaluation.constantFlag(block, "sensitive", false)
+                || evaluation.constantFlag(block, "ephemeral", false);
         Expression expression = attribute.get().expression();
         Optional<Value> value = evaluation.evaluate(sensitive ? markSensitive(expression) : expression, scope);
         if (location.isRoot() && value.isPresent() && !sensitive && OpaqueValues.containsSecret(value.get())) {

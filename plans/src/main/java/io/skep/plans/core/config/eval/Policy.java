@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * A {@code policy} block: a rule, given by its {@code condition} and {@code error_message}, that every plan of a
@@ -44,19 +46,21 @@ public final class Policy {
 
     /** Returns the problems that this policy has with any plan. */
     public List<Diagnostic> validate() {
-        return check(OpaqueValues.UNKNOWN);
+        return check(OpaqueValues.UNKNOWN, UnaryOperator.identity());
     }
 
     /**
      * Checks a plan against this policy. Returns no diagnostics if the plan complies, and a warning or an error if it
      * does not. Also returns errors if the policy itself cannot be evaluated.
+     *
+     * @param planned resolves every part of a value that the plan knows
      */
-    public List<Diagnostic> check(Value plan) {
+    public List<Diagnostic> check(Value plan, UnaryOperator<Value> planned) {
         Diagnostics sharedDiagnostics = evaluation.diagnostics();
         int previousCount = sharedDiagnostics.list().size();
         AllowedNames.check(block, ATTRIBUTES, Set.of(), evaluation);
         Optional<Diagnostic> violation =
-                evaluate(scope.withValues(Map.of("plan", plan)), !OpaqueValues.isUnknown(plan));
+                evaluate(scope.withValues(Map.of("plan", plan)), !OpaqueValues.isUnknown(plan), planned);
         List<Diagnostic> diagnostics = new ArrayList<>(sharedDiagnostics
                 .list()
                 .subList(previousCount, sharedDiagnostics.list().size()));
@@ -64,7 +68,7 @@ public final class Policy {
         return diagnostics;
     }
 
-    private Optional<Diagnostic> evaluate(Scope planScope, boolean hasPlan) {
+    private Optional<Diagnostic> evaluate(Scope planScope, boolean hasPlan, UnaryOperator<Value> planned) {
         Optional<AttributeSyntax> condition = block.body().attribute("condition");
         Optional<AttributeSyntax> message = block.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
@@ -75,7 +79,7 @@ public final class Policy {
         }
         Expression conditionExpression = condition.get().expression();
         Optional<Value> result =
-                evaluation.evaluate(conditionExpression, planScope).map(OpaqueValues::reveal);
+                value(conditionExpression, planScope).map(planned).map(OpaqueValues::reveal);
         Optional<Boolean> satisfied = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (!hasPlan
                 && (satisfied.isPresent()
@@ -93,12 +97,13 @@ public final class Policy {
         return satisfied.get()
                 ? Optional.empty()
                 : Optional.of(
-                        describeViolation(conditionExpression, message.get().expression(), planScope));
+                        describeViolation(conditionExpression, message.get().expression(), planScope, planned));
     }
 
-    private Diagnostic describeViolation(Expression condition, Expression message, Scope planScope) {
-        String detail = evaluation
-                .evaluate(message, planScope)
+    private Diagnostic describeViolation(
+            Expression condition, Expression message, Scope planScope, UnaryOperator<Value> planned) {
+        String detail = value(message, planScope)
+                .map(planned)
                 .filter(value -> !OpaqueValues.containsSecret(value))
                 .flatMap(Conversions::toText)
                 .map(Value.Text::text)
@@ -109,13 +114,20 @@ public final class Policy {
                 : Diagnostic.error(summary, detail, condition.range());
     }
 
+    private Optional<Value> value(Expression expression, Scope planScope) {
+        try {
+            return evaluation.evaluate(expression, planScope);
+        } catch (Unresolved _) {
+            return Optional.of(OpaqueValues.UNKNOWN);
+        }
+    }
+
     private boolean isAdvisory(Scope planScope) {
         Optional<Expression> expression = block.body().attribute("enforcement").map(AttributeSyntax::expression);
         if (expression.isEmpty()) {
             return false;
         }
-        String enforcement = evaluation
-                .evaluate(expression.get(), planScope)
+        String enforcement = value(expression.get(), planScope)
                 .filter(value -> !(value instanceof Value.Nothing))
                 .map(value -> Conversions.toText(value).map(Value.Text::text).orElse(""))
                 .orElse(MANDATORY);

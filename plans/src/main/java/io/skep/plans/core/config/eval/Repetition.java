@@ -1,7 +1,9 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
+import io.skep.plans.core.config.scope.Unresolved;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
@@ -31,6 +33,8 @@ import java.util.regex.Pattern;
  */
 final class Repetition {
 
+    static final String ENABLED = "enabled";
+
     private static final int MAX_COUNT = 10_000;
 
     /** The limit for all blocks and modules together, because the instances of a module and of its blocks multiply. */
@@ -48,7 +52,16 @@ final class Repetition {
     enum RepetitionKind {
         SINGLE,
         COUNTED,
-        KEYED
+        KEYED;
+
+        /** Returns the value of a reference to a block, given those of its instances in order and by key. */
+        Value collect(List<Value> inOrder, SortedMap<String, Value> byKey) {
+            return switch (this) {
+                case SINGLE -> inOrder.isEmpty() ? Value.NOTHING : inOrder.getFirst();
+                case COUNTED -> new Value.Items(inOrder);
+                case KEYED -> new Entries(byKey);
+            };
+        }
     }
 
     /**
@@ -91,7 +104,17 @@ final class Repetition {
                     "A block may set either \"for_each\" or \"count\", but not both.",
                     count.get().nameRange());
         }
-        AttributeSyntax metaArgument = forEach.or(() -> count).orElse(null);
+
+        Optional<AttributeSyntax> enabled = block.body().blocks(LifecycleReader.BLOCK_TYPE).stream()
+                .flatMap(lifecycle -> lifecycle.body().attribute(ENABLED).stream())
+                .findFirst();
+        if (enabled.isPresent() && (forEach.isPresent() || count.isPresent())) {
+            return reportError(
+                    "Both enabled and count or for_each",
+                    "A block with \"count\" or \"for_each\" cannot set \"enabled\".",
+                    enabled.get().nameRange());
+        }
+        AttributeSyntax metaArgument = forEach.or(() -> count).or(() -> enabled).orElse(null);
         if (metaArgument == null) {
             return Optional.of(List.of(new Iteration(address, scope, new TreeSet<>())));
         }
@@ -99,22 +122,42 @@ final class Repetition {
                 address + "." + metaArgument.name(),
                 metaArgument.range(),
                 evaluation,
-                () -> evaluation.evaluate(metaArgument.expression(), scope));
+                () -> evaluation.evaluateKnown(metaArgument.expression(), scope));
         SourceRange range = metaArgument.expression().range();
         return value.find()
+                // Terraform allows this, so published modules test a password for null.
+                .map(evaluated ->
+                        forEach.isEmpty() && range.isInTerraformFile() ? OpaqueValues.reveal(evaluated) : evaluated)
                 .filter(evaluated -> checkKnownAndNotSensitive(evaluated, metaArgument.name(), range))
                 .flatMap(evaluated -> forEach.isPresent()
                         ? expandForEach(evaluated, address, scope, range, value.dependencies())
-                        : expandCount(evaluated, address, scope, range, value.dependencies()));
+                        : count.isPresent()
+                                ? expandCount(evaluated, address, scope, range, value.dependencies())
+                                : expandEnabled(evaluated, new Iteration(address, scope, value.dependencies()), range));
+    }
+
+    private Optional<List<Iteration>> expandEnabled(Value value, Iteration only, SourceRange range) {
+        return Conversions.toBool(value)
+                .map(flag -> flag.truth() ? List.of(only) : List.<Iteration>of())
+                .or(() -> reportError("Invalid attribute", "\"enabled\" must be true or false.", range));
     }
 
     private boolean checkKnownAndNotSensitive(Value value, String name, SourceRange range) {
         if (OpaqueValues.isUnknown(value)) {
-            reportError(
-                    name + " known only after apply",
-                    "The number of instances must be known at plan time, but this value depends on "
-                            + OpaqueValues.describeUnknown(value) + ". Use a variable or a local value that does not.",
-                    range);
+            List<String> awaited = OpaqueValues.origins(List.of(value)).stream()
+                    .map(Value.Origin::resource)
+                    .distinct()
+                    .toList();
+            evaluation.report(Diagnostic.error(
+                            name + " known only after apply",
+                            "The number of instances must be known at plan time, but this value depends on "
+                                    + OpaqueValues.describeUnknown(value) + ".",
+                            range)
+                    .withHint("Use a value that the topology or the state holds, or apply those resources first.")
+                    .with(new EvaluationStatus.Awaits(awaited)));
+            if (!awaited.isEmpty()) {
+                throw new Unresolved();
+            }
             return false;
         }
         if (value instanceof Secret) {

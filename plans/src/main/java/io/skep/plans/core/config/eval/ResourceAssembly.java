@@ -7,15 +7,26 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
+import io.skep.plans.core.config.scope.Unresolved;
+import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,6 +44,7 @@ final class ResourceAssembly {
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
     private final SortedMap<Address, Address> generators = new TreeMap<>();
+    private final List<Directives.Provisioner> provisioners = new ArrayList<>();
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
@@ -48,7 +60,21 @@ final class ResourceAssembly {
 
     /** Adds the resources of a block, unless the block has errors. */
     void add(BlockInstances block) {
-        block.find().ifPresent(instances -> instances.forEach(instance -> add(block, instance)));
+        provisioners.addAll(block.provisioners());
+        evaluation
+                .attempt(block.blockAddress(), block::find)
+                .ifPresentOrElse(
+                        instances -> instances.forEach(
+                                instance -> evaluation.attemptAction(instance.address(), () -> add(block, instance))),
+                        () -> evaluation.unresolved().add(block.blockAddress()));
+    }
+
+    /** Adds the rules of a variable that are still open. They become preconditions of every resource that uses the variable. */
+    void addValidation(Address variable, List<Condition> conditions, SortedSet<Address> dependencies) {
+        if (!conditions.isEmpty()) {
+            substituteDependencies.put(variable, dependencies);
+            lifecycles.put(variable, Lifecycle.NONE.withPreconditions(conditions));
+        }
     }
 
     /**
@@ -60,7 +86,24 @@ final class ResourceAssembly {
         TreeMap<Address, Resource> resolved = new TreeMap<>(resources);
         resolved.replaceAll(
                 (_, resource) -> hasResolvedDependencies(resource) ? resource : resolveDependencies(resource));
+        dropUnresolved(resolved);
         return resolved;
+    }
+
+    /** A resource may depend on a block without referring to it, as on its provider. */
+    private void dropUnresolved(SortedMap<Address, Resource> all) {
+        SortedSet<Address> unresolved = evaluation.unresolved();
+        List<Address> dropped = List.copyOf(unresolved);
+        while (!dropped.isEmpty()) {
+            dropped = all.values().stream()
+                    .filter(resource -> resource.dependencies().stream()
+                            .anyMatch(dependency -> unresolved.contains(dependency)
+                                    || unresolved.contains(dependency.keyed(Optional.empty()))))
+                    .map(Resource::address)
+                    .toList();
+            all.keySet().removeAll(Set.copyOf(dropped));
+            unresolved.addAll(dropped);
+        }
     }
 
     /** Returns the collector for the directives of all modules. */
@@ -70,7 +113,7 @@ final class ResourceAssembly {
 
     /** Returns the collected directives, including the lifecycles of the resources. */
     Directives directives(List<DeclaredBlock> blocks) {
-        return collector.toDirectives(lifecycles, blocks, generators);
+        return collector.toDirectives(lifecycles, blocks, generators, provisioners);
     }
 
     /**
@@ -116,7 +159,9 @@ final class ResourceAssembly {
 
     private boolean hasResolvedDependencies(Resource resource) {
         for (Address dependency : resource.dependencies()) {
-            if (substituteDependencies.containsKey(dependency) || dependency.equals(resource.address())) {
+            if (substituteDependencies.containsKey(dependency)
+                    || dependency.is(Kinds.VARIABLE)
+                    || dependency.equals(resource.address())) {
                 return false;
             }
         }
@@ -125,8 +170,16 @@ final class ResourceAssembly {
 
     private Resource resolveDependencies(Resource resource) {
         TreeSet<Address> dependencies = new TreeSet<>();
-        resource.dependencies().forEach(dependency -> resolveDependency(dependency, dependencies, new TreeSet<>()));
+        TreeSet<Address> substituted = new TreeSet<>();
+        resource.dependencies().forEach(dependency -> resolveDependency(dependency, dependencies, substituted));
         dependencies.remove(resource.address());
+        dependencies.removeIf(dependency -> dependency.is(Kinds.VARIABLE));
+        substituted.stream()
+                .filter(address -> address.is(Kinds.VARIABLE))
+                .forEach(variable -> lifecycles.merge(
+                        resource.address(),
+                        Objects.requireNonNull(lifecycles.get(variable)),
+                        (own, rules) -> own.withPreconditions(rules.preconditions())));
         return new Resource(resource.address(), resource.spec(), dependencies, resource.location());
     }
 
@@ -139,18 +192,48 @@ final class ResourceAssembly {
         }
     }
 
+    /** Returns whether there are errors, and all are about attributes with unknown parts, which the plan may well know. */
+    private static boolean refusesUnknown(BlockInstance instance, Diagnostics diagnostics) {
+        return diagnostics.hasErrors()
+                && diagnostics.list().stream()
+                        .filter(Diagnostic::isError)
+                        .allMatch(error -> error.subject()
+                                .filter(subject -> instance.unknown().stream().anyMatch(subject::contains))
+                                .isPresent());
+    }
+
+    private Entries planned(BlockType type, EvaluatedBlock block) {
+        TreeMap<String, Value> values = new TreeMap<>(block.body().entries());
+        try {
+            values.replaceAll((name, value) -> type.keepsReferences(name)
+                    ? value
+                    : evaluation.planned(value, block.sourceRanges().getOrDefault(name, block.range())));
+        } catch (EvaluationFailure failure) {
+            failure.diagnostics().forEach(evaluation::report);
+            throw new Unresolved();
+        }
+        return Entries.NONE.updatedWith(new Entries(values));
+    }
+
     private void add(BlockInstances block, BlockInstance instance) {
         SourceRange range = block.block().header();
-        Diagnostics diagnostics = new Diagnostics();
         EvaluatedBlock evaluated = new EvaluatedBlock(
                 instance.address(),
                 instance.decoded().values(),
                 instance.decoded().locations(),
                 instance.dependencies(),
                 range,
-                diagnostics,
+                new Diagnostics(),
                 files);
         List<Resource> produced = SensitiveAttributes.resources(block.type(), evaluated);
+        if (!block.type().isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
+            evaluated = evaluated.withBody(planned(block.type(), evaluated)).withDiagnostics(new Diagnostics());
+            produced = SensitiveAttributes.resources(block.type(), evaluated);
+        }
+        Diagnostics diagnostics = evaluated.diagnostics();
+        if (diagnostics.hasErrors()) {
+            evaluation.unresolved().add(instance.address());
+        }
         if (produced.isEmpty()
                 && !diagnostics.hasErrors()
                 && !instance.lifecycle().equals(Lifecycle.NONE)) {
@@ -173,7 +256,7 @@ final class ResourceAssembly {
                         "Duplicate resource", resource.address() + " is already declared at " + existing + ".", range);
             }
         }
-        if (!declarationRanges.containsKey(instance.address())) {
+        if (!declarationRanges.containsKey(instance.address()) && !diagnostics.hasErrors()) {
             substituteDependencies.put(
                     instance.address(), produced.isEmpty() ? instance.dependencies() : addresses(produced));
         }

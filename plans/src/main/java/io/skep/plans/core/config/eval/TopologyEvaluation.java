@@ -3,6 +3,7 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.blocks.Declarations;
@@ -11,6 +12,7 @@ import io.skep.plans.core.config.blocks.StateBlockReader;
 import io.skep.plans.core.config.files.ReferencedFiles;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.core.config.scope.PlannedValues;
 import io.skep.plans.core.config.scope.VariableValue;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -21,7 +23,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Evaluates a topology with all its modules and assembles its resources. */
@@ -40,6 +44,7 @@ public final class TopologyEvaluation {
     private final Declarations declarations;
     private final ModuleDirectories moduleDirectories;
     private final Diagnostics diagnostics;
+    private final PlannedValues planned;
     private final Evaluator evaluator;
     private final EvaluationState evaluation;
     private final ModuleEvaluation root;
@@ -47,23 +52,25 @@ public final class TopologyEvaluation {
     public TopologyEvaluation(
             Path directory,
             String workspace,
-            Outside outside,
+            Functions functions,
             List<BlockType> types,
             Declarations declarations,
             Map<String, VariableValue> variableValues,
             ModuleDirectories moduleDirectories,
             ReferencedFiles files,
             Optional<ProviderCatalog> catalog,
+            PlannedValues planned,
             Diagnostics diagnostics) {
+        this.planned = planned;
         this.directory = directory;
         this.files = files;
         this.workspace = workspace;
         this.declarations = declarations;
         this.moduleDirectories = moduleDirectories;
         this.diagnostics = diagnostics;
-        this.evaluator = new Evaluator(Functions.in(directory, outside)
-                .with(new ModuleFunctions(declarations, moduleDirectories, catalog, diagnostics)));
-        this.evaluation = new EvaluationState(evaluator, diagnostics);
+        this.evaluator = new Evaluator(
+                functions.with(new ModuleFunctions(declarations, moduleDirectories, catalog, diagnostics)));
+        this.evaluation = new EvaluationState(evaluator, diagnostics, planned);
         this.root = new ModuleEvaluation(
                 new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, catalog, evaluation),
                 ModuleLocation.ROOT,
@@ -72,8 +79,8 @@ public final class TopologyEvaluation {
                 Optional.empty());
     }
 
-    /** Evaluates the topology. Returns empty if any error has been reported. */
-    public Optional<Topology> evaluate(List<SourceFile> sources) {
+    /** Evaluates the topology as far as its errors allow. {@code again} evaluates it with other planned values. */
+    public Topology evaluate(List<SourceFile> sources, Function<UnaryOperator<Value>, Topology> again) {
         ResourceAssembly assembly = new ResourceAssembly(evaluation, files);
         root.assemble(assembly);
         SkepBlockReader skepBlock = new SkepBlockReader(declarations.skepBlocks(), evaluation);
@@ -81,10 +88,10 @@ public final class TopologyEvaluation {
         new StateBlockReader(evaluation, Scope.of(Map.of("var", root.variables().root())))
                 .read(declarations.skepBlocks(), name, workspace);
         SortedMap<Address, Resource> resources = new TreeMap<>(assembly.resources());
-        skepBlock.expiry(root.scope()).ifPresent(expiry -> resources.put(expiry.address(), expiry));
-        if (diagnostics.hasErrors()) {
-            return Optional.empty();
-        }
+        evaluation
+                .attempt(Address.of("skep", "block"), () -> skepBlock.expiry(root.scope()))
+                .ifPresent(expiry -> resources.put(expiry.address(), expiry));
+
         Directives directives = assembly.directives(root.declaredBlocks(true).stream()
                 .sorted(DeclaredBlock.BY_PRECEDENCE)
                 .toList());
@@ -92,14 +99,18 @@ public final class TopologyEvaluation {
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
-        return Optional.of(ProviderDependencies.complete(new Topology(
+        return ProviderDependencies.complete(new Topology(
                 name,
                 resources,
                 root.evaluatedOutputs(),
                 sourceTexts,
                 nonSensitive,
                 Topology.digestOf(sourceTexts, nonSensitive),
-                directives)));
+                directives,
+                planned.wereAsked()
+                        ? new EvaluationStatus(
+                                new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
+                        : EvaluationStatus.FINAL));
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */

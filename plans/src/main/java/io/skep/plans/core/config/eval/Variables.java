@@ -10,6 +10,7 @@ import io.skep.plans.core.config.scope.VariableValue;
 import io.skep.plans.core.config.types.TypeConstraint;
 import io.skep.plans.core.config.types.TypeConstraintParser;
 import io.skep.plans.core.config.types.TypeConversion;
+import io.skep.plans.core.model.Condition;
 import io.skep.plans.hcl.data.BareNumbers;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -18,7 +19,8 @@ import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
-import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
@@ -30,6 +32,7 @@ import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +44,8 @@ import java.util.TreeMap;
 /** Evaluates the input variables of a module from their declarations and the values provided for them. */
 public final class Variables {
 
-    private static final Set<String> ATTRIBUTES = Set.of("type", "default", "description", "sensitive", "nullable");
+    private static final Set<String> ATTRIBUTES =
+            Set.of("type", "default", "description", "sensitive", "nullable", "ephemeral", "deprecated");
     private static final Set<String> VALIDATION_ATTRIBUTES = Set.of("condition", "error_message");
 
     private final Map<String, Block> declarations;
@@ -88,18 +92,38 @@ public final class Variables {
 
     public boolean isSensitive(String name) {
         Block block = declarations.get(name);
-        return block != null && readFlag(block, "sensitive", false);
+        // An ephemeral value must not be stored, and skep stores no sensitive one.
+        return block != null && (readFlag(block, "sensitive", false) || readFlag(block, "ephemeral", false));
     }
 
     /** Checks all declarations and values, including those of unreferenced variables. */
-    void check(Scope scope) {
+    void check(Scope scope, ResourceAssembly assembly) {
         declarations.forEach((name, block) -> {
             AllowedNames.check(block, ATTRIBUTES, Set.of("validation"), evaluation);
             rejectSensitiveDefault(name, block);
             Lazy<Value> value = values.get(name);
-            if (value != null && value.find().isPresent()) {
-                block.body().blocks("validation").forEach(rule -> validate(name, rule, scope));
+            Address address = location.address(Kinds.VARIABLE, name);
+            if (value != null
+                    && evaluation.attempt(address, value::find).isPresent()
+                    && !block.body().blocks("validation").isEmpty()) {
+                Lazy<List<Condition>> open = new Lazy<>(
+                        address + ".validation",
+                        block.header(),
+                        evaluation,
+                        () -> Optional.of(block.body().blocks("validation").stream()
+                                .flatMap(rule -> validate(name, rule, scope).stream())
+                                .toList()));
+                evaluation
+                        .attempt(address, open::find)
+                        .ifPresent(conditions -> assembly.addValidation(address, conditions, open.dependencies()));
             }
+            block.body()
+                    .attribute("deprecated")
+                    .filter(_ -> inputs.containsKey(name))
+                    .flatMap(note -> evaluation.evaluate(note.expression(), Scope.EMPTY))
+                    .flatMap(Conversions::toText)
+                    .ifPresent(note -> warnings.add(Diagnostic.warning(
+                            "Deprecated variable", address + ": " + note.text(), valueRange(name, block))));
         });
         warnings.forEach(evaluation::report);
     }
@@ -111,8 +135,12 @@ public final class Variables {
     private void rejectSensitiveDefault(String name, Block block) {
         block.body()
                 .attribute("default")
-                .filter(defaultAttribute ->
-                        readFlag(block, "sensitive", false) && !(defaultAttribute.expression() instanceof Literal.Null))
+                .filter(defaultAttribute -> isSensitive(name)
+                        && !block.header().isInTerraformFile()
+                        && evaluation
+                                .evaluateQuietly(defaultAttribute.expression(), Scope.EMPTY)
+                                .filter(OpaqueValues::isEmpty)
+                                .isEmpty())
                 .ifPresent(defaultAttribute -> evaluation.report(Diagnostic.error(
                                 "Secret in the topology",
                                 "The sensitive variable \"" + name + "\" must not have a default, because saved plans"
@@ -126,15 +154,25 @@ public final class Variables {
                 .attribute("type")
                 .map(attribute -> new TypeConstraintParser(evaluation).parse(attribute.expression()))
                 .orElse(TypeConstraint.Plain.ANY);
-        boolean sensitive = readFlag(block, "sensitive", false);
+        boolean sensitive = isSensitive(name);
+        if (!block.body().blocks("validation").isEmpty()) {
+            evaluation.addDependency(location.address(Kinds.VARIABLE, name));
+        }
         Optional<Value> provided =
                 Optional.ofNullable(inputs.get(name)).map(input -> convertInput(name, input, type, block, sensitive));
         if (provided.isPresent() && provided.get() instanceof Nothing && !readFlag(block, "nullable", true)) {
             provided = Optional.empty();
         }
         Value value = provided.orElseGet(() -> defaultValue(name, block, type));
-        if (sensitive && location.caller().isPresent() && (value instanceof Secret || OpaqueValues.isUnknown(value))) {
-            return Optional.of(value); // keeps its source, so that apply re-evaluates the caller's expression
+        if (provided.isPresent()
+                && !readFlag(block, "nullable", true)
+                && block.body().attribute("default").isPresent()) {
+            value = TypeConversion.convert(
+                    value, TypeConstraint.Plain.ANY, defaultValue(name, block, type), name, block.header(), sensitive);
+        }
+        if (!location.isRoot()) {
+            return Optional.of(
+                    value); // An argument keeps its source, so that apply re-evaluates the caller's expression.
         }
         Source source = new Source("var." + name, Entries.NONE);
         return Optional.of(
@@ -212,8 +250,10 @@ public final class Variables {
         AttributeSyntax attribute =
                 block.body().attribute("default").orElseThrow(() -> missingValueFailure(name, block));
         Expression expression = attribute.expression();
+        Expression spelled = preserveNumberSpelling(expression, type);
+        boolean marked = !location.isRoot() && block.header().isInTerraformFile() && isSensitive(name);
         return TypeConversion.convert(
-                evaluateConstant(name, preserveNumberSpelling(expression, type), false),
+                evaluateConstant(name, marked ? OutputBlocks.markSensitive(spelled) : spelled, false),
                 type,
                 "var." + name,
                 expression.range(),
@@ -280,7 +320,8 @@ public final class Variables {
         };
     }
 
-    private void validate(String name, Block rule, Scope scope) {
+    /** Reports a rule that fails, and returns one that has to wait for the planner or for apply. */
+    private Optional<Condition> validate(String name, Block rule, Scope scope) {
         AllowedNames.check(rule, VALIDATION_ATTRIBUTES, Set.of(), evaluation);
         Optional<AttributeSyntax> condition = rule.body().attribute("condition");
         Optional<AttributeSyntax> message = rule.body().attribute("error_message");
@@ -289,12 +330,16 @@ public final class Variables {
                     "Missing attribute",
                     "A validation block requires the attributes \"condition\" and \"error_message\".",
                     rule.header()));
-            return;
+            return Optional.empty();
         }
         Expression conditionExpression = condition.get().expression();
         Optional<Value> result = evaluation.evaluate(conditionExpression, scope).map(OpaqueValues::reveal);
         if (result.filter(OpaqueValues::isUnknown).isPresent()) {
-            return; // the condition depends on a module argument that is known only after apply
+            Value text = evaluation
+                    .evaluateQuietly(message.get().expression(), scope)
+                    .orElse(Values.text("The value is not valid."));
+            return Optional.of(new Condition(
+                    result.get(), text, conditionExpression.range().toString()));
         }
         Optional<Boolean> valid = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (result.isPresent() && valid.isEmpty()) {
@@ -304,6 +349,7 @@ public final class Variables {
         if (valid.isPresent() && !valid.get()) {
             evaluation.evaluate(message.get().expression(), scope).ifPresent(text -> reportValidationError(name, text));
         }
+        return Optional.empty();
     }
 
     private void reportValidationError(String name, Value message) {

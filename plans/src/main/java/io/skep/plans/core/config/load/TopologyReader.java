@@ -21,6 +21,7 @@ import io.skep.plans.core.config.files.VariableValueCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.core.config.scope.PlannedValues;
 import io.skep.plans.core.config.scope.VariableValue;
 import io.skep.plans.core.config.source.ModuleCache;
 import io.skep.plans.core.config.source.ModuleSources;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +66,7 @@ public final class TopologyReader {
     private Optional<ExpressionSession> expressionSession = Optional.empty();
     private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
     private List<UnsetVariable> unsetVariables = List.of();
+    private int shownCount;
 
     /**
      * Creates a reader.
@@ -124,15 +127,22 @@ public final class TopologyReader {
 
     /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
     public ExpressionSession expressionSession(Path directory, Collection<VariableInput> inputs) {
+        return expressionSession(directory, inputs, UnaryOperator.identity());
+    }
+
+    /** Like {@link #expressionSession(Path, Collection)}, with a function that gives what is known of a value. */
+    public ExpressionSession expressionSession(
+            Path directory, Collection<VariableInput> inputs, UnaryOperator<Value> values) {
         TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
         Path absolutePath = directoryOf(directory);
         Declarations declarations = parseDeclarations(topologyFiles.readIfPresent(directory));
-        return createEvaluation(
+        return evaluations(
                         absolutePath,
                         declarations,
                         collectVariableValues(absolutePath, topologyFiles, declarations, inputs),
                         path -> topologyFiles.readModule(absolutePath, path),
                         Map.of())
+                .create(new PlannedValues(Optional.of(values)), diagnostics)
                 .expressionSession();
     }
 
@@ -190,7 +200,7 @@ public final class TopologyReader {
         Function<String, List<SourceFile>> modules = path -> {
             List<SourceFile> saved = filesIn(path, savedFiles);
             return saved.isEmpty() && path.startsWith(ShippedModules.PREFIX)
-                    ? new TopologyFiles(files, diagnostics).readModule(directory, path)
+                    ? new TopologyFiles(types, files, diagnostics).readModule(directory, path)
                     : saved;
         };
         return evaluate(
@@ -238,40 +248,64 @@ public final class TopologyReader {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        TopologyEvaluation evaluation =
-                createEvaluation(directory, declarations, variableValues, modules, savedSources);
-        Optional<Topology> topology = evaluation.evaluate(sources);
+        Evaluations evaluations = evaluations(directory, declarations, variableValues, modules, savedSources);
+        unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());
+        Topology first = evaluate(evaluations, sources, Optional.empty(), diagnostics);
+        shownCount = diagnostics.list().size();
+        return Optional.of(first).filter(_ -> !diagnostics.hasErrors());
+    }
+
+    private Topology evaluate(
+            Evaluations evaluations,
+            List<SourceFile> sources,
+            Optional<UnaryOperator<Value>> values,
+            Diagnostics found) {
+        TopologyEvaluation evaluation = evaluations.create(new PlannedValues(values), found);
+        Topology topology = evaluation.evaluate(sources, others -> {
+            Diagnostics later = new Diagnostics();
+            Topology again = evaluate(evaluations, sources, Optional.of(others), later);
+            // A module is parsed once, by the first evaluation that reaches it.
+            diagnostics.list().stream().skip(shownCount).forEach(later::add);
+            return again.with(again.evaluation().withDiagnostics(later.list()));
+        });
         policies = evaluation.policies();
         sensitiveValues = evaluation.sensitiveValues();
         expressionSession = Optional.of(evaluation.expressionSession());
         validationErrors = evaluation.validationErrors();
-        unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());
         return topology;
     }
 
-    private TopologyEvaluation createEvaluation(
+    /** The evaluations of one topology. They share what is read from outside, so that each sees the same. */
+    @FunctionalInterface
+    private interface Evaluations {
+        TopologyEvaluation create(PlannedValues values, Diagnostics diagnostics);
+    }
+
+    private Evaluations evaluations(
             Path directory,
             Declarations declarations,
             Map<String, VariableValue> variableValues,
             Function<String, List<SourceFile>> modules,
             Map<String, String> savedSources) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
-        LocalEnvironment localEnvironment = new LocalEnvironment(environment, directory);
+        Functions functions = Functions.in(directory, new LocalEnvironment(environment, directory));
         ReferencedFiles referencedFiles = new ReferencedFiles(directory, environment, savedSources, files);
         // Saved sources include those of the fetched modules.
         ModuleSources sources = ModuleSources.pinned(
                 referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);
-        return new TopologyEvaluation(
+        ModuleDirectories directories = new ModuleDirectories(sources, modules, this::parseDeclarations);
+        return (values, found) -> new TopologyEvaluation(
                 directory,
                 workspace,
-                localEnvironment,
+                functions,
                 types,
                 declarations,
                 variableValues,
-                new ModuleDirectories(sources, modules, this::parseDeclarations),
+                directories,
                 referencedFiles,
                 catalog,
-                diagnostics);
+                values,
+                found);
     }
 
     private Declarations parseDeclarations(List<SourceFile> sources) {
@@ -324,7 +358,7 @@ public final class TopologyReader {
     private Map<String, VariableValue> collectVariableValues(
             Declarations declarations, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
         VariableValueCollector valueCollector =
-                new VariableValueCollector(declarations, new TopologyFiles(files, diagnostics), diagnostics);
+                new VariableValueCollector(declarations, new TopologyFiles(types, files, diagnostics), diagnostics);
         valueCollector.addEnvironment(environment);
         valueCollector.addInputs(inputs);
         Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());

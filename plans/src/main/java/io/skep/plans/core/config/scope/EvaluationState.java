@@ -11,8 +11,10 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The mutable state of one topology evaluation: the values being computed, their dependencies and the diagnostics. */
@@ -35,9 +39,16 @@ public final class EvaluationState {
     private final List<Lazy<?>> inProgress = new ArrayList<>();
     private final Deque<SortedSet<Address>> dependencyStack = new ArrayDeque<>();
 
+    private final PlannedValues planned;
+    private final SortedSet<Address> unresolved = new TreeSet<>();
     private long instances;
 
     public EvaluationState(Evaluator evaluator, Diagnostics diagnostics) {
+        this(evaluator, diagnostics, new PlannedValues(Optional.empty()));
+    }
+
+    public EvaluationState(Evaluator evaluator, Diagnostics diagnostics, PlannedValues planned) {
+        this.planned = planned;
         this.evaluator = evaluator;
         this.diagnostics = diagnostics;
     }
@@ -45,6 +56,74 @@ public final class EvaluationState {
     /** Returns a separate evaluation whose errors are not reported. */
     public EvaluationState quiet() {
         return new EvaluationState(evaluator, new Diagnostics());
+    }
+
+    /**
+     * Returns a value with all that the plan knows of it, for a use that cannot wait for the planner.
+     *
+     * @throws Unresolved if there is no plan to ask yet
+     * @throws EvaluationFailure if the value's expression fails with what is known
+     */
+    public Value planned(Value value, SourceRange range) {
+        Value known = plannedSoFar(value, range);
+        if (!planned.areAvailable() && refersToResource(value)) {
+            throw new Unresolved();
+        }
+        return known;
+    }
+
+    /** Like {@link #planned}, for a use that can do without. */
+    public Value plannedSoFar(Value value, SourceRange range) {
+        if (!refersToResource(value)) {
+            return value;
+        }
+        PlannedValues.Answer answer = planned.ask(value);
+        answer.error().ifPresent(message -> {
+            throw new EvaluationFailure(List.of(Diagnostic.error("Invalid value", message, range)));
+        });
+        return answer.value();
+    }
+
+    private static boolean refersToResource(Value value) {
+        return !OpaqueValues.origins(List.of(value)).isEmpty();
+    }
+
+    /** Like {@link #evaluate}, for an expression that must be known as a whole. It is unknown only if it stays so until apply. */
+    public Optional<Value> evaluateKnown(Expression expression, Scope scope) {
+        return evaluateKnown(expression, scope, Value.Later.class::isInstance);
+    }
+
+    /** Like {@link #evaluate}, but asks the plan for a value that is too little known. */
+    public Optional<Value> evaluateKnown(Expression expression, Scope scope, Predicate<Value> isTooUnknown) {
+        try {
+            return evaluate(expression, scope)
+                    .map(value -> isTooUnknown.test(value) ? planned(value, expression.range()) : value);
+        } catch (EvaluationFailure failure) {
+            failure.diagnostics().forEach(this::report);
+            return Optional.empty();
+        }
+    }
+
+    /** Evaluates one part of a topology. If that is {@link Unresolved}, records it and returns empty. */
+    public <T> Optional<T> attempt(Address part, Supplier<Optional<T>> evaluation) {
+        try {
+            return evaluation.get();
+        } catch (Unresolved _) {
+            unresolved.add(part);
+            return Optional.empty();
+        }
+    }
+
+    public void attemptAction(Address part, Runnable action) {
+        attempt(part, () -> {
+            action.run();
+            return Optional.empty();
+        });
+    }
+
+    /** Returns the parts that are left out so far. Callers may add to it. */
+    public SortedSet<Address> unresolved() {
+        return unresolved;
     }
 
     public SensitiveValues sensitiveValues() {
@@ -82,7 +161,11 @@ public final class EvaluationState {
      * report.
      */
     public Optional<Value> evaluateQuietly(Expression expression, Scope scope) {
-        return evaluator.evaluate(expression, scope, new Diagnostics());
+        try {
+            return evaluator.evaluate(expression, scope, new Diagnostics());
+        } catch (Unresolved _) {
+            return Optional.empty();
+        }
     }
 
     /** Reports a diagnostic once, even if every instance of a block produces it. */

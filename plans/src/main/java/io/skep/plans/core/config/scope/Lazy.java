@@ -9,8 +9,7 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
- * A value that is computed once, on first use, such as a variable, a local value or the instances of a block. Detects
- * circular references.
+ * A value that is computed once, on first use, such as a variable, a local value or the instances of a block. Detects circular references. If the computation is {@link Unresolved}, so is each use.
  */
 public final class Lazy<T> {
 
@@ -20,6 +19,7 @@ public final class Lazy<T> {
     private final Supplier<Optional<T>> computation;
     private boolean started;
     private boolean done;
+    private boolean unresolved;
     private Optional<T> result = Optional.empty();
     private SortedSet<Address> dependencies = Collections.emptySortedSet();
 
@@ -75,10 +75,15 @@ public final class Lazy<T> {
                 result = computation.get();
             } catch (EvaluationFailure failure) {
                 failure.diagnostics().forEach(evaluation::report);
+            } catch (Unresolved _) {
+                unresolved = true;
             } finally {
                 dependencies = evaluation.end();
                 done = true;
             }
+        }
+        if (unresolved) {
+            throw new Unresolved();
         }
         return result;
     }

@@ -47,6 +47,11 @@ public record ModuleLocation(
         return ancestorDirectories.contains(candidate);
     }
 
+    /** Returns the address of a declaration in this module. */
+    public Address address(String kind, String name) {
+        return Address.of(kind, name).withModule(path);
+    }
+
     public boolean isRoot() {
         return caller.isEmpty();
     }

@@ -54,6 +54,12 @@ public final class TypeConstraintParser {
             case "number" -> TypeConstraint.Plain.NUMBER;
             case "bool" -> TypeConstraint.Plain.BOOL;
             case "any" -> TypeConstraint.Plain.ANY;
+            case String _
+            when name.equals("list") && variable.range().isInTerraformFile() ->
+                new TypeConstraint.ListOf(TypeConstraint.Plain.ANY);
+            case String _
+            when name.equals("map") && variable.range().isInTerraformFile() ->
+                new TypeConstraint.MapOf(TypeConstraint.Plain.ANY);
             case "list", "set", "map" ->
                 throw invalidType("Specify the element type, as in " + name + "(string).", variable);
             default -> throw unknownType(name, variable);

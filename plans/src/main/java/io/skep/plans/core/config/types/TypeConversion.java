@@ -6,10 +6,12 @@ import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Secret;
@@ -20,6 +22,8 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +34,9 @@ public final class TypeConversion {
 
     /** The source expression of a secret that its conversion changed. Stored in plans and states. */
     public static final String CONVERSION = "skep::convert_variable(value, type)";
+
+    /** The source expression of an unknown value that must be converted once it is known. Stored in plans and states. */
+    public static final String LATE_CONVERSION = "skep::convert_input(value, type)";
 
     private final SourceRange range;
 
@@ -52,6 +59,23 @@ public final class TypeConversion {
     /** Converts a value that may be sensitive. If it is, error messages omit its map keys. */
     public static Value convert(Value value, TypeConstraint type, String path, SourceRange range, boolean sensitive) {
         return new TypeConversion(range, sensitive).convertValue(value, type, path);
+    }
+
+    /** Converts a value that, if it is null, gives way to a default. */
+    public static Value convert(
+            Value value, TypeConstraint type, Value fallback, String path, SourceRange range, boolean sensitive) {
+        return new TypeConversion(range, sensitive).convertOrDefault(value, type, fallback, path);
+    }
+
+    /** Performs the conversion that a {@link #CONVERSION} or {@link #LATE_CONVERSION} source describes. */
+    public static Value repeat(Entries captured, TypeConstraint type, SourceRange range, boolean sensitive) {
+        return convert(
+                captured.get("value"),
+                type,
+                captured.get("default"),
+                Values.textOf(captured, "name").orElse("value"),
+                range,
+                sensitive);
     }
 
     /**
@@ -79,8 +103,56 @@ public final class TypeConversion {
         });
     }
 
+    private Value convertOrDefault(Value value, TypeConstraint type, Value fallback, String path) {
+        if (value instanceof Later later && !later.origins().isEmpty()) {
+            Outline given = later.outline();
+            boolean hasDefault = !(fallback instanceof Nothing);
+            boolean fits = type == TypeConstraint.Plain.ANY
+                    || (type instanceof TypeConstraint.Plain
+                            && given.example().getClass() == example(type).getClass());
+            return fits && (given.notNull() || !hasDefault)
+                    ? later
+                    : deferred(later, type, fallback, path)
+                            .with(new Outline(example(type), given.notNull() || hasDefault, given.planned()));
+        }
+        return Values.revealed(value) instanceof Nothing && !(fallback instanceof Nothing)
+                ? fallback
+                : convertValue(value, type, path);
+    }
+
+    private static Later deferred(Value value, TypeConstraint type, Value fallback, String path) {
+        Entries inputs = Entries.NONE
+                .with("value", value)
+                .with("type", Values.text(sourceText(type)))
+                .with("default", fallback)
+                .with("name", Values.text(path));
+        return new Later(new Value.Source(LATE_CONVERSION, inputs), OpaqueValues.origins(List.of(value)));
+    }
+
+    /** Returns the {@link Outline#example} of a type. */
+    private static Value example(TypeConstraint type) {
+        return switch (type) {
+            case TypeConstraint.Plain.STRING -> Values.text("");
+            case TypeConstraint.Plain.NUMBER -> Values.number(0);
+            case TypeConstraint.Plain.BOOL -> Values.bool(false);
+            case TypeConstraint.Plain.ANY -> Value.NOTHING;
+            case TypeConstraint.TupleOf _ -> Value.NOTHING;
+            case TypeConstraint.ListOf(TypeConstraint element) -> new Items(List.of(example(element)));
+            case TypeConstraint.SetOf(TypeConstraint element) -> new Items(List.of(example(element)));
+            case TypeConstraint.MapOf(TypeConstraint element) -> Entries.of(Map.of("*", example(element)));
+            case TypeConstraint.ObjectOf(var members) ->
+                Entries.of(members.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                member -> example(member.getValue().type()))));
+        };
+    }
+
     private Value convertValue(Value value, TypeConstraint type, String path) {
-        if (OpaqueValues.isUnknown(value) || value instanceof Nothing) {
+        if (value instanceof Later later && !later.origins().isEmpty()) {
+            return convertOrDefault(value, type, Value.NOTHING, path);
+        }
+        if (OpaqueValues.isUnknown(value) || value instanceof Nothing || type == TypeConstraint.Plain.ANY) {
             return value;
         }
         if (value instanceof Secret secret) {
@@ -89,14 +161,17 @@ public final class TypeConversion {
             return new Secret(
                     inner, inner.equals(secret.inner()) ? secret.source() : new Value.Source(CONVERSION, inputs));
         }
-        return switch (type) {
+        Value converted = switch (type) {
             case TypeConstraint.Plain plain -> convertPrimitive(value, plain, path);
             case TypeConstraint.ListOf(TypeConstraint element) -> new Items(convertItems(value, element, type, path));
-            case TypeConstraint.SetOf(TypeConstraint element) -> toSet(convertItems(value, element, type, path));
+            case TypeConstraint.SetOf(TypeConstraint element) -> toSet(convertItems(value, element, type, path), type);
             case TypeConstraint.MapOf(TypeConstraint element) -> convertMap(value, element, type, path);
             case TypeConstraint.TupleOf(List<TypeConstraint> elements) -> convertTuple(value, elements, type, path);
             case TypeConstraint.ObjectOf object -> convertObject(value, object, path);
         };
+        return OpaqueValues.origins(List.of(value)).isEmpty()
+                ? converted
+                : OpaqueValues.withPartsOf(() -> deferred(value, type, Value.NOTHING, path), converted);
     }
 
     /** Returns a type as it is declared, with the types and defaults of an object's attributes. */
@@ -153,7 +228,14 @@ public final class TypeConversion {
     }
 
     /** Builds a set. A set of strings is kept sorted; any other set is a list without duplicates. */
-    private static Value toSet(List<Value> items) {
+    private static Value toSet(List<Value> items, TypeConstraint type) {
+        // An unknown member may equal another, and decides their order.
+        if (items.stream()
+                .anyMatch(item -> item instanceof Later later
+                        && !later.origins().isEmpty()
+                        && (items.size() > 1 || !later.outline().planned()))) {
+            return OpaqueValues.UNKNOWN.with(Outline.ofResult(example(type)));
+        }
         if (!items.stream().allMatch(Text.class::isInstance)) {
             boolean allNumbers = items.stream().allMatch(Numeric.class::isInstance);
             return new Items(
@@ -210,8 +292,13 @@ public final class TypeConversion {
             if (defaultValue == null && !entries.containsKey(name)) {
                 throw failure("\"" + path + "\" requires the attribute \"" + name + "\".");
             }
-            boolean absent = input instanceof Nothing && defaultValue != null;
-            converted.put(name, absent ? defaultValue : convertValue(input, member.type(), path + "." + name));
+            converted.put(
+                    name,
+                    convertOrDefault(
+                            input,
+                            member.type(),
+                            Objects.requireNonNullElse(defaultValue, Value.NOTHING),
+                            path + "." + name));
         });
         return new Entries(converted);
     }

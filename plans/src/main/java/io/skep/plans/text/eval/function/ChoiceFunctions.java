@@ -5,6 +5,7 @@ import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -15,9 +16,13 @@ import java.util.List;
 final class ChoiceFunctions {
 
     static final List<Function> ALL = List.of(
-            Function.named("coalesce").varargs(NULLABLE, "vals").implementedBy(ChoiceFunctions::coalesce),
+            Function.named("coalesce")
+                    .varargs(NULLABLE, "vals")
+                    .allowsUnknownFrom(0)
+                    .implementedBy(ChoiceFunctions::coalesce),
             Function.named("coalescelist")
                     .varargs(LIST, "vals")
+                    .allowsUnknownFrom(0)
                     .structural()
                     .implementedBy(ChoiceFunctions::coalesceList),
             Function.named("alltrue").param(LIST, "list").implementedBy(args -> combineBools(args, true)),
@@ -31,6 +36,10 @@ final class ChoiceFunctions {
         return unified.stream()
                 .filter(value -> !(value instanceof Value.Nothing) && !value.equals(new Text("")))
                 .findFirst()
+                .map(first -> first instanceof Value.Later later
+                        ? OpaqueValues.UNKNOWN.with(Outline.ofResult(
+                                later.outline().example() instanceof Text ? new Text("") : Value.NOTHING))
+                        : first)
                 .orElseThrow(() -> args.callFailure("all arguments are null or empty."));
     }
 
@@ -39,6 +48,7 @@ final class ChoiceFunctions {
                 .filter(value ->
                         Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isUnknown(value)))
                 .findFirst()
+                .map(first -> OpaqueValues.isUnknown(first) ? OpaqueValues.UNKNOWN : first)
                 .orElseThrow(() -> args.callFailure("all lists are empty."));
     }
 

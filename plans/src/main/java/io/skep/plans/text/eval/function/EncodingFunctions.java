@@ -4,12 +4,16 @@ import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.hcl.codec.JsonEncoder;
+import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.hcl.codec.YamlEncoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -20,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.util.Base64;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Functions that encode and decode Base64, JSON, YAML, CSV and URLs. */
@@ -44,6 +49,8 @@ final class EncodingFunctions {
             Function.named("base64gzip")
                     .param(TEXT, "str")
                     .implementedBy(args -> base64(gzip(args.text(0).getBytes(StandardCharsets.UTF_8)))),
+            Function.named("base64gunzip").param(TEXT, "str").implementedBy(EncodingFunctions::gunzip),
+            Function.named("urldecode").param(TEXT, "str").implementedBy(EncodingFunctions::urlDecode),
             Function.named("textencodebase64")
                     .param(TEXT, "string")
                     .param(TEXT, "encoding")
@@ -72,6 +79,28 @@ final class EncodingFunctions {
             throw new UncheckedIOException("cannot compress in memory", e);
         }
         return compressed.toByteArray();
+    }
+
+    private static Value gunzip(FunctionArguments args) {
+        try (InputStream zip =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(args.text(0))))) {
+            ByteArrayOutputStream text = new ByteArrayOutputStream();
+            for (byte[] chunk = zip.readNBytes(65_536); chunk.length > 0; chunk = zip.readNBytes(65_536)) {
+                text.writeBytes(chunk);
+                ValueLimits.checkStringLength(text.size());
+            }
+            return new Text(text.toString(StandardCharsets.UTF_8));
+        } catch (IOException | IllegalArgumentException _) {
+            throw FunctionArguments.invalidArgument(0, "The string is not Base64 of data that gzip has compressed.");
+        }
+    }
+
+    private static Value urlDecode(FunctionArguments args) {
+        try {
+            return new Text(URLDecoder.decode(args.text(0), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            throw FunctionArguments.invalidArgument(0, "Each \"%\" must be followed by two hexadecimal digits.");
+        }
     }
 
     private static Value encodeText(FunctionArguments args) {

@@ -8,6 +8,7 @@ import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
@@ -43,6 +44,7 @@ final class FormatString {
             Function.named("formatlist")
                     .param(TEXT, "format")
                     .varargs(NULLABLE, "args")
+                    .allowsUnknownFrom(1)
                     .implementedBy(FormatString::formatList));
 
     private final List<Value> values;
@@ -253,6 +255,9 @@ final class FormatString {
      */
     private static Value formatList(FunctionArguments args) {
         List<Value> values = args.values().subList(1, args.count());
+        if (values.stream().anyMatch(value -> OpaqueValues.isUnknown(value) && !Function.isUnknownPrimitive(value))) {
+            return OpaqueValues.UNKNOWN.with(ResultTypes.of("formatlist"));
+        }
         List<Optional<List<Value>>> lists =
                 values.stream().map(Conversions::toList).toList();
         List<Integer> sizes = lists.stream()
@@ -270,6 +275,10 @@ final class FormatString {
             List<Value> row = new ArrayList<>();
             for (int index = 0; index < values.size(); index++) {
                 row.add(lists.get(index).isPresent() ? lists.get(index).get().get(rowIndex) : values.get(index));
+            }
+            if (row.stream().anyMatch(OpaqueValues::containsUnknown)) {
+                texts.add(OpaqueValues.UNKNOWN.with(ResultTypes.of("format")));
+                continue;
             }
             String text = FormatString.format(args.text(0), row);
             length += text.length();

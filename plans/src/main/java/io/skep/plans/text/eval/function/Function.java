@@ -2,6 +2,7 @@ package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class Function {
     private final String name;
     private final List<FunctionParameter> parameters = new ArrayList<>();
     private int requiredCount;
+    private int firstUnknownAllowed = Integer.MAX_VALUE;
     private @Nullable FunctionParameter variadicParameter;
     private Predicate<List<Value>> inspectsElements = _ -> true;
     private Body body = _ -> Value.NOTHING;
@@ -81,6 +83,23 @@ public final class Function {
         return this;
     }
 
+    /** Marks the function as one that {@link #structural takes unknown elements}, and unknown arguments from a position on. */
+    Function allowsUnknownFrom(int position) {
+        firstUnknownAllowed = position;
+        return structuralUnless(values -> values.stream().anyMatch(OpaqueValues::containsSecret));
+    }
+
+    /** Returns the arguments that must be known, apart from their elements. */
+    public List<Value> inspected(List<Value> arguments) {
+        return arguments.subList(0, Math.min(firstUnknownAllowed, arguments.size()));
+    }
+
+    /** Returns whether a value is unknown, but certain to be no collection. */
+    static boolean isUnknownPrimitive(Value value) {
+        return value instanceof Value.Later later
+                && Conversions.toText(later.outline().example()).isPresent();
+    }
+
     Function implementedBy(Body implementation) {
         body = implementation;
         return this;
@@ -109,7 +128,11 @@ public final class Function {
         checkArgumentCount(arguments.size());
         List<Value> converted = new ArrayList<>();
         for (int index = 0; index < arguments.size(); index++) {
-            converted.add(FunctionArguments.convert(parameterAt(index), arguments.get(index), index));
+            Value argument = arguments.get(index);
+            converted.add(
+                    OpaqueValues.isUnknown(argument)
+                            ? argument
+                            : FunctionArguments.convert(parameterAt(index), argument, index));
         }
         return body.result(new FunctionArguments(name, converted));
     }

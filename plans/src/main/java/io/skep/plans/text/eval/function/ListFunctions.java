@@ -8,6 +8,7 @@ import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
 import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -34,6 +35,12 @@ final class ListFunctions {
             Function.named("contains")
                     .param(LIST, "list")
                     .param(ANY, "value")
+                    .structuralUnless(values -> values.size() != 2
+                            || values.stream().anyMatch(OpaqueValues::containsSecret)
+                            || OpaqueValues.containsUnknown(values.get(1))
+                            || !Conversions.toList(values.getFirst())
+                                    .orElse(List.of())
+                                    .contains(values.get(1)))
                     .implementedBy(args -> new Bool(args.list(0).contains(args.get(1)))),
             Function.named("index").param(LIST, "list").param(ANY, "value").implementedBy(ListFunctions::indexOf),
             Function.named("distinct").param(LIST, "list").implementedBy(ListFunctions::distinct),
@@ -124,7 +131,9 @@ final class ListFunctions {
     private static boolean containsOpaqueList(Value value) {
         return Conversions.toList(value)
                 .map(items -> items.stream().anyMatch(ListFunctions::containsOpaqueList))
-                .orElse(!(value instanceof Entries) && Function.containsOpaque(value));
+                .orElse(!(value instanceof Entries)
+                        && Function.containsOpaque(value)
+                        && !Function.isUnknownPrimitive(value));
     }
 
     private static Items flatten(List<Value> items) {

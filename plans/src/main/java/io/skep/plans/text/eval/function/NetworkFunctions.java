@@ -20,6 +20,10 @@ final class NetworkFunctions {
                     .param(INTEGER, "hostnum")
                     .implementedBy(args -> new Text(
                             host(args, parsePrefix(args), args.number(1).toBigIntegerExact()))),
+            Function.named("cidrcontains")
+                    .param(TEXT, "prefix")
+                    .param(TEXT, "address_or_prefix")
+                    .implementedBy(NetworkFunctions::contains),
             Function.named("cidrnetmask").param(TEXT, "prefix").implementedBy(NetworkFunctions::netmask),
             Function.named("cidrsubnet")
                     .param(TEXT, "prefix")
@@ -57,6 +61,14 @@ final class NetworkFunctions {
                     1, "The prefix " + args.text(0) + " has no host number " + number + ".");
         }
         return prefix.address(offset);
+    }
+
+    private static Value contains(FunctionArguments args) {
+        Cidr prefix = parsePrefix(args);
+        return new Value.Bool(prefix.contains(Cidr.parseBlockOrAddress(args.text(1))
+                .filter(inner -> inner.isIpv6() == prefix.isIpv6())
+                .orElseThrow(() -> FunctionArguments.invalidArgument(
+                        1, "The value must be an address or a prefix of the same IP version."))));
     }
 
     private static Value netmask(FunctionArguments args) {

@@ -106,7 +106,7 @@ class ExpressionResolverTest {
     }
 
     @Test
-    void resolving_a_source_returns_empty_until_its_outputs_exist() {
+    void a_source_stays_unknown_until_its_outputs_exist() {
         Source reference = ((Later) evaluateOutput("host.web[\"a\"].address", false)).source();
         Source text = ((Later) evaluateOutput("\"${var.password}@${host.db.id}\"", true)).source();
         ExpressionResolver resolver = resolver();
@@ -117,7 +117,9 @@ class ExpressionResolverTest {
                 .get()
                 .isInstanceOf(Secret.class);
         assertThat(resolver.resolve(reference, _ -> Optional.empty())).isEmpty();
-        assertThat(resolver.resolve(roundTrip(text), _ -> Optional.empty())).isEmpty();
+        assertThat(resolver.resolve(roundTrip(text), _ -> Optional.empty()))
+                .get()
+                .isInstanceOf(Later.class);
         assertThat(resolver.resolve(new Source("var.password", Entries.NONE), _ -> Optional.empty()))
                 .get()
                 .isInstanceOf(Secret.class);
@@ -197,7 +199,7 @@ class ExpressionResolverTest {
     private static Value roundTrip(Value value) {
         return switch (value) {
             case Secret(var _, Source source) -> new Masked("digest", roundTrip(source));
-            case Later(Source source, var origins) -> new Later(roundTrip(source), origins);
+            case Later(Source source, var origins, var _) -> new Later(roundTrip(source), origins);
             case Items(var items) ->
                 new Items(items.stream().map(ExpressionResolverTest::roundTrip).toList());
             case Entries entries -> roundTrip(entries);

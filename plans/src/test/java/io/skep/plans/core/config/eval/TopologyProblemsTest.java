@@ -162,7 +162,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void for_each_and_count_must_be_known_and_of_the_right_type() {
+    void for_each_and_count_must_be_of_the_right_type_and_wait_for_the_plan_if_they_are_unknown() {
         assertThat(Example.of("""
                         variable "secret" {
                           type      = list(string)
@@ -182,10 +182,6 @@ class TopologyProblemsTest {
                         }
                         """).var("secret", "[\"a\"]").problems())
                 .containsExactly(
-                        "main.hcl:8:26: for_each known only after apply; The number of instances must be known at"
-                                + " plan time, but this value depends on the output \"address\" of host.h. Use a variable or a local value that does not.",
-                        "main.hcl:9:23: count known only after apply; The number of instances must be known at"
-                                + " plan time, but this value depends on the output \"address\" of host.h. Use a variable or a local value that does not.",
                         "main.hcl:10:26: Sensitive value in for_each; A sensitive value cannot determine the"
                                 + " instances of a block, because their keys are displayed.",
                         "main.hcl:11:26: Invalid for_each; \"for_each\" must be a map or a set of strings, but is"

@@ -1,4 +1,4 @@
-package io.skep.plans.core.plan;
+package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.text.value.Value;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Overwrites the attributes of a spec with their observed values wherever the two differ. */
-final class ObservedOverlay {
+public final class ObservedOverlay {
     private static final Pattern SEGMENT = Pattern.compile("\\[\"(.*?)\"]|\\[(\\d+)]|\\.?([^.\\[]+)");
 
     private ObservedOverlay() {}
@@ -20,7 +20,7 @@ final class ObservedOverlay {
      *
      * @param observedIsAfter whether the differences hold the observed value in {@code after}, as drift does
      */
-    static Entries apply(Entries spec, List<Difference> differences, Entries observed, boolean observedIsAfter) {
+    public static Entries apply(Entries spec, List<Difference> differences, Entries observed, boolean observedIsAfter) {
         Entries result = spec;
         for (Difference difference : differences) {
             Value value = observedIsAfter ? difference.after() : difference.before();

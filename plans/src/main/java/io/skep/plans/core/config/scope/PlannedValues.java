@@ -1,0 +1,48 @@
+package io.skep.plans.core.config.scope;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.Value;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Answers what one evaluation asks about the values of resources, and remembers the answers. */
+public final class PlannedValues {
+    private final Optional<UnaryOperator<Value>> values;
+    private final IdentityHashMap<Value, Answer> answers = new IdentityHashMap<>();
+
+    /** What a value turned out to be, or why its expression failed. */
+    record Answer(Value value, Optional<String> error) {}
+
+    /** Takes the function that resolves a value as far as the plan so far does. The first evaluation has none. */
+    public PlannedValues(Optional<UnaryOperator<Value>> values) {
+        this.values = values;
+    }
+
+    boolean areAvailable() {
+        return values.isPresent();
+    }
+
+    Answer ask(Value value) {
+        return answers.computeIfAbsent(value, _ -> answer(values.orElse(UnaryOperator.identity()), value));
+    }
+
+    public boolean wereAsked() {
+        return !answers.isEmpty();
+    }
+
+    /** Returns whether other values would have given the same answers. */
+    public boolean agreeWith(UnaryOperator<Value> others) {
+        return areAvailable()
+                && answers.entrySet().stream()
+                        .allMatch(asked -> asked.getValue().equals(answer(others, asked.getKey())));
+    }
+
+    private static Answer answer(UnaryOperator<Value> values, Value value) {
+        try {
+            return new Answer(values.apply(value), Optional.empty());
+        } catch (UserError e) {
+            return new Answer(Value.NOTHING, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.skep.plans.core.diff;
+
+import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.Optional;
+
+/** Decides what becomes of a resource that is in the state only: it is destroyed or forgotten. */
+public record Removals(PlanInputs inputs) {
+
+    public Change plan(Address address, ResourceState stored) {
+        Optional<Directives.Removal> removal = inputs.directives().removals().stream()
+                .filter(candidate -> !candidate.destroy() && candidate.from().includes(address))
+                .findFirst();
+        if (removal.isPresent() && !inputs.options().isDestroy()) {
+            return new Change.Forget(
+                    address, "a removed block at " + removal.get().location() + " has destroy = false");
+        }
+        if (address.isDeposed()) {
+            return planDeposed(address, stored);
+        }
+        String deleteReason = !inputs.options().isDestroy()
+                ? "it is no longer in the topology"
+                : inputs.options().isPartial() ? "it is selected for destruction" : "all resources are being destroyed";
+        return switch (inputs.observed(address)) {
+            case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, deleteReason);
+            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
+            case Observed.Foreign(String cause, var _) ->
+                new Change.Forget(address, "its name now belongs to another resource: " + cause);
+            case Observed.Unreachable(String cause, var _) ->
+                inputs.options().forgetUnreachable()
+                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + cause)
+                        : new Change.Delete(
+                                address,
+                                stored.spec(),
+                                deleteReason + "; it is currently unreachable: " + cause
+                                        + " (use -forget-unreachable to remove it from the state without destroying it)");
+        };
+    }
+
+    private Change planDeposed(Address address, ResourceState stored) {
+        return switch (inputs.observed(address)) {
+            case Observed.Present(Entries values, var _) -> Change.Delete.ofDeposed(address, values);
+            case Observed.Absent(String leftovers) -> planAbsent(address, stored, leftovers);
+            case Observed.Foreign(String reason, var _) ->
+                new Change.Forget(address, "its name now belongs to another resource: " + reason);
+            case Observed.Unreachable _ -> Change.Delete.ofDeposed(address, stored.spec());
+        };
+    }
+
+    private static Change planAbsent(Address address, ResourceState stored, String leftovers) {
+        return leftovers.isEmpty()
+                ? new Change.Forget(address, "it no longer exists")
+                : new Change.Delete(address, stored.spec(), "it no longer exists, but " + leftovers + " remains");
+    }
+}

@@ -1,0 +1,110 @@
+package io.skep.plans.core.plan;
+
+import io.skep.plans.core.config.EvaluationStatus;
+import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a plan safe from a topology that could not be evaluated in full. What the state has of the missing blocks is never removed,
+ * and only a plan whose {@code -target} stays clear of them is made.
+ */
+record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
+
+    /** Returns whether a resource that the topology lacks may belong to a block that is left out. */
+    boolean mayDeclare(Address address) {
+        // skep's own blocks declare resources under other addresses too.
+        return inputs.options().usesTopology()
+                && evaluation.unresolved().stream()
+                        .anyMatch(block -> block.includes(address.withoutDeposedSuffix())
+                                || (!Kinds.isFromProvider(address.kind()) && declaresOwnKinds(block)));
+    }
+
+    private static boolean declaresOwnKinds(Address block) {
+        return !Kinds.isFromProvider(block.kind())
+                && !List.of("local", "output", "check", Kinds.VARIABLE).contains(block.kind());
+    }
+
+    /** Returns the evaluation's diagnostics that apply to a plan of the selected changes. */
+    List<Diagnostic> check(SortedSet<Address> selected, Map<Address, Change> changes) {
+        if (!inputs.options().usesTopology() || evaluation.isComplete() || staysClear(selected, changes)) {
+            return evaluation.diagnostics().stream()
+                    .filter(diagnostic -> !diagnostic.isError())
+                    .toList();
+        } else if (evaluation.diagnostics().stream().noneMatch(Diagnostic::isError)) {
+            return List.of(Diagnostic.error(
+                    "Topology not evaluated",
+                    "These need the values of a plan: " + Wording.list(List.copyOf(evaluation.unresolved()), 5) + "."));
+        }
+        List<String> targets = evaluation.diagnostics().stream()
+                .flatMap(UnresolvedBlocks::awaited)
+                .distinct()
+                .map(resource -> "-target=" + resource)
+                .toList();
+        return evaluation.diagnostics().stream()
+                .map(diagnostic -> awaited(diagnostic).findAny().isEmpty()
+                        ? diagnostic
+                        : diagnostic.with(NextStep.skep("apply", targets), NextStep.skep("apply")))
+                .toList();
+    }
+
+    /** Returns whether the evaluation failed only for want of values. If the plan has errors, they are the likely cause. */
+    boolean onlyAwaitsValues() {
+        return evaluation.diagnostics().stream()
+                .filter(Diagnostic::isError)
+                .allMatch(error -> awaited(error).findAny().isPresent());
+    }
+
+    private static Stream<String> awaited(Diagnostic diagnostic) {
+        return diagnostic.extras().stream()
+                .flatMap(extra -> extra instanceof EvaluationStatus.Awaits(List<String> resources)
+                        ? resources.stream()
+                        : Stream.empty());
+    }
+
+    private boolean staysClear(SortedSet<Address> selected, Map<Address, Change> changes) {
+        List<String> targets = inputs.options().targets();
+        SortedSet<Address> unresolved = evaluation.unresolved();
+        List<Address> stored = inputs.state().resources().keySet().stream()
+                .filter(address -> inputs.desired(address).isEmpty() && mayDeclare(address))
+                .toList();
+        // The ordering rules would not see a missing service or volume on a node that the plan disrupts.
+        boolean mayDisrupt = stored.stream().anyMatch(address -> !Kinds.isFromProvider(address.kind()))
+                && selected.stream()
+                        .anyMatch(address -> !Kinds.isFromProvider(address.kind())
+                                && !(changes.get(address) instanceof Change.NoOp
+                                        || changes.get(address) instanceof Change.Create));
+        return !targets.isEmpty()
+                && onlyAwaitsValues()
+                && !mayDisrupt
+                && Collections.disjoint(selected, stored)
+                && unresolved.stream().noneMatch(block -> block.is("import"))
+                && AddressMatcher.match(
+                                targets,
+                                "target",
+                                unresolved.stream()
+                                        .filter(block -> Kinds.isFromProvider(block.kind()) || declaresOwnKinds(block))
+                                        .toList(),
+                                new Diagnostics())
+                        .isEmpty();
+    }
+
+    /** Returns the stored outputs that the evaluation has left out, which a partial plan keeps. */
+    Map<String, Value> keptOutputs() {
+        TreeMap<String, Value> kept = new TreeMap<>(inputs.state().outputs());
+        kept.keySet().removeIf(name -> !evaluation.unresolved().contains(Address.of("output", name)));
+        return kept;
+    }
+}
