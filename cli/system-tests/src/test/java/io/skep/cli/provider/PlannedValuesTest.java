@@ -205,6 +205,27 @@ class PlannedValuesTest {
     }
 
     @Test
+    void a_data_source_in_a_module_waits_for_the_modules_depends_on_but_not_for_its_for_each() throws IOException {
+        String topology = """
+                resource "fake_object" "old" { name = "old" }
+                resource "fake_object" "new" { name = "new" }
+                module "m" {
+                  source = "./m"
+                  %s
+                }
+                """;
+        project.write("resource \"fake_object\" \"old\" { name = \"old\" }").apply();
+        project.write("m/main.tf", "data \"fake_object\" \"found\" { name = \"old\" }");
+
+        assertThat(project.write(topology.formatted("for_each = { a = fake_object.new.id }"))
+                        .run(0, "plan"))
+                .doesNotContain("data.fake_object.found");
+        assertThat(project.write(topology.formatted("depends_on = [fake_object.new]"))
+                        .run(0, "plan"))
+                .contains("data.fake_object.found");
+    }
+
+    @Test
     void a_provisioner_is_refused_only_if_it_would_run() throws IOException {
         String topology = """
                 resource "fake_object" "a" {

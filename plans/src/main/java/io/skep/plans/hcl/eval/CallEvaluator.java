@@ -174,6 +174,9 @@ final class CallEvaluator {
                 boolean mayStillFail = index < last && OpaqueValues.containsUnknown(value);
                 return mayStillFail ? strict.defer(call, scope, List.of(value)) : value;
             } catch (EvaluationFailure failure) {
+                if (failure.diagnostics().isEmpty()) {
+                    throw failure; // What it refers to has an error of its own.
+                }
                 failures.add(failure);
             }
         }

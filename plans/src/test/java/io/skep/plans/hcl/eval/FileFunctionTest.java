@@ -38,8 +38,8 @@ class FileFunctionTest {
     }
 
     @Test
-    void requires_an_absolute_path_for_a_file_outside_the_directory() {
-        assertThat(evaluator.errors("file(\"../outside\")")).contains("is outside the topology directory");
+    void reads_a_file_outside_the_directory_as_a_module_beside_it_does() {
+        assertThat(evaluator.print("file(\"../outside\")")).isEqualTo("\"far\\n\"");
         assertThat(evaluator.print("file(\"" + root.resolve("outside") + "\")")).isEqualTo("\"far\\n\"");
     }
 

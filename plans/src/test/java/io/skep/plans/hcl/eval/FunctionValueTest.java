@@ -126,6 +126,7 @@ class FunctionValueTest {
             cidrcontains("10.0.0.0/8", "10.1.0.0/16")   => true
             cidrcontains("10.0.0.0/8", "11.0.0.1")   => false
             base64gunzip(base64gzip("a b"))   => "a b"
+            coalescelist(null, [], ["a"])   => ["a"]
             urldecode("a+b%2Fc")   => "a b/c"
             cidrnetmask("10.0.0.0/12")   => "255.240.0.0"
             cidrsubnet("10.0.0.0/16", 8, 3)   => "10.0.3.0/24"

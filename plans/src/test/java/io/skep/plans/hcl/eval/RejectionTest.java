@@ -85,7 +85,6 @@ class RejectionTest {
             cidrhost("10.0.0.0/30", 9)   => 1:25: Invalid function argument; The prefix 10.0.0.0/30 has no host number 9.
             cidrsubnet("10.0.0.0/30", 8, 1)   => 1:27: Invalid function argument; The prefix 10.0.0.0/30 cannot be extended by 8 bits.
             cidrsubnet("10.0.0.0/16", 2, 4)   => 1:30: Invalid function argument; A prefix extension of 2 bits has no subnet number 4.
-            file("../secret")   => 1:6: Invalid function argument; The path "../secret" is outside the topology directory. Use an absolute path instead.
             zipmap(["a"], [])   => 1:1: Error in function call; The function "zipmap" failed: there are 1 keys and 0 values.
             parseint("z", 10)   => 1:10: Invalid function argument; The string is not a whole number in base 10.
             one(null)   => 1:5: Invalid function argument; The argument "list" must not be null.

@@ -221,6 +221,7 @@ final class BlockInstances {
             dependencies.addAll(body.dependencies());
             decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
             dependencies.addAll(explicitDependencies);
+            dependencies.addAll(location.dependencies());
             decoded.map(values -> new BlockInstance(iteration.address(), values, unknown, dependencies, Lifecycle.NONE))
                     .map(instance -> applyLifecycle(instance, iteration.scope()))
                     .map(instance ->

@@ -60,7 +60,7 @@ final class DependsOn {
      * Returns the explicit dependencies of a block and of the modules that contain it. Invalid list items are reported.
      */
     SortedSet<Address> addresses(Block block) {
-        TreeSet<Address> addresses = new TreeSet<>(location.dependencies());
+        TreeSet<Address> addresses = new TreeSet<>(location.explicit());
         Optional<AttributeSyntax> attribute = block.body().attribute("depends_on");
         if (attribute.isEmpty()) {
             return addresses;

@@ -83,7 +83,12 @@ final class ModuleCalls {
                             .ifPresentOrElse(
                                     declarations -> {
                                         ModuleLocation location = parent.location()
-                                                .child(address.toString(), directory, block, new TreeSet<>());
+                                                .child(
+                                                        address.toString(),
+                                                        directory,
+                                                        block,
+                                                        new TreeSet<>(),
+                                                        new TreeSet<>());
                                         declared.addAll(parent.createStandIn(
                                                         location,
                                                         declarations,
@@ -155,10 +160,14 @@ final class ModuleCalls {
         return repetition.expand(block, address, parent.scope()).map(iterations -> {
             List<ModuleInstance> instances = new ArrayList<>();
             for (Repetition.Iteration iteration : iterations) {
-                TreeSet<Address> dependencies = new TreeSet<>(explicitDependencies);
-                dependencies.addAll(iteration.dependencies());
-                ModuleLocation location =
-                        parent.location().child(iteration.address().toString(), directory.get(), block, dependencies);
+
+                ModuleLocation location = parent.location()
+                        .child(
+                                iteration.address().toString(),
+                                directory.get(),
+                                block,
+                                explicitDependencies,
+                                iteration.dependencies());
                 instances.add(new ModuleInstance(
                         iteration.address(),
                         parent.createChild(

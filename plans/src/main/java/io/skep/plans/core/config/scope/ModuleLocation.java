@@ -16,16 +16,18 @@ import java.util.TreeSet;
  * @param caller the {@code module} block that calls it; empty for the root module
  * @param dependencies the dependencies that everything in it inherits from the {@code depends_on} and {@code for_each} of the
  *     enclosing module blocks
+ * @param explicit those that come from {@code depends_on}
  */
 public record ModuleLocation(
         String path,
         String directory,
         SortedSet<String> ancestorDirectories,
         Optional<Block> caller,
-        SortedSet<Address> dependencies) {
+        SortedSet<Address> dependencies,
+        SortedSet<Address> explicit) {
 
     public static final ModuleLocation ROOT =
-            new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>());
+            new ModuleLocation("", "", new TreeSet<>(), Optional.empty(), new TreeSet<>(), new TreeSet<>());
 
     public ModuleLocation {
         TreeSet<String> merged = new TreeSet<>(ancestorDirectories);
@@ -34,12 +36,17 @@ public record ModuleLocation(
         dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }
 
-    /** Returns the location of a child module. */
+    /** Returns the location of a child module, given its explicit dependencies, the inherited ones too, and those of its instances. */
     public ModuleLocation child(
-            String childPath, String childDirectory, Block block, SortedSet<Address> extraDependencies) {
+            String childPath,
+            String childDirectory,
+            Block block,
+            SortedSet<Address> listed,
+            SortedSet<Address> repetition) {
         TreeSet<Address> merged = new TreeSet<>(dependencies);
-        merged.addAll(extraDependencies);
-        return new ModuleLocation(childPath, childDirectory, ancestorDirectories, Optional.of(block), merged);
+        merged.addAll(listed);
+        merged.addAll(repetition);
+        return new ModuleLocation(childPath, childDirectory, ancestorDirectories, Optional.of(block), merged, listed);
     }
 
     /** Returns whether a directory is the source of this module or of one of its ancestors. */

@@ -21,7 +21,7 @@ final class ChoiceFunctions {
                     .allowsUnknownFrom(0)
                     .implementedBy(ChoiceFunctions::coalesce),
             Function.named("coalescelist")
-                    .varargs(LIST, "vals")
+                    .varargs(NULLABLE, "vals")
                     .allowsUnknownFrom(0)
                     .structural()
                     .implementedBy(ChoiceFunctions::coalesceList),
@@ -44,11 +44,18 @@ final class ChoiceFunctions {
     }
 
     private static Value coalesceList(FunctionArguments args) {
+        for (int index = 0; index < args.count(); index++) {
+            Value value = args.get(index);
+            if (!(value instanceof Value.Nothing) && !OpaqueValues.isUnknown(value)) {
+                FunctionArguments.convert(new Function.FunctionParameter("vals", LIST), value, index);
+            }
+        }
         return args.values().stream()
                 .filter(value ->
                         Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isUnknown(value)))
                 .findFirst()
-                .map(first -> OpaqueValues.isUnknown(first) ? OpaqueValues.UNKNOWN : first)
+                .map(first ->
+                        Conversions.toList(first).<Value>map(Value.Items::new).orElse(OpaqueValues.UNKNOWN))
                 .orElseThrow(() -> args.callFailure("all lists are empty."));
     }
 

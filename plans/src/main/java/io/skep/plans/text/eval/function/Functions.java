@@ -32,8 +32,7 @@ public final class Functions {
     /**
      * Creates the built-in functions.
      *
-     * @param directory the directory against which {@code file} and similar functions resolve relative paths, and which
-     *     those paths must stay inside
+     * @param directory the directory against which {@code file} and similar functions resolve relative paths
      */
     public static Functions in(Path directory) {
         return in(directory, InstantSource.system());

@@ -10,8 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The topology directory, against which file functions resolve paths. A relative path must stay inside it, {@code ~/}
- * is the user's home directory, and any other file needs an absolute path.
+ * The topology directory, against which file functions resolve paths. {@code ~/} is the user's home directory.
  */
 record RootDirectory(Path path, Outside outside) {
 
@@ -22,24 +21,15 @@ record RootDirectory(Path path, Outside outside) {
     /**
      * Resolves a path against this directory.
      *
-     * @throws io.skep.plans.hcl.codec.OperandException for the function's first argument if the path is invalid or
-     *     leads outside this directory
+     * @throws io.skep.plans.hcl.codec.OperandException for the function's first argument if the path is invalid
      */
     Path resolve(String pathText) {
         try {
             Path parsed = outside.locate(pathText).orElseGet(() -> Path.of(expandHome(pathText)));
-            if (parsed.isAbsolute()) {
-                return parsed;
-            }
-            Path resolved = path.resolve(parsed).normalize();
-            if (resolved.startsWith(path)) {
-                return resolved;
-            }
+            return parsed.isAbsolute() ? parsed : path.resolve(parsed).normalize();
         } catch (InvalidPathException e) {
             throw FunctionArguments.invalidArgument(0, "The path is invalid: " + e.getReason() + ".");
         }
-        throw FunctionArguments.invalidArgument(
-                0, "The path \"" + pathText + "\" is outside the topology directory. Use an absolute path instead.");
     }
 
     /** Replaces a leading {@code ~} with the user's home directory. */
