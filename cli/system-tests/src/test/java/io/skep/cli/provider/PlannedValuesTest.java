@@ -226,6 +226,39 @@ class PlannedValuesTest {
     }
 
     @Test
+    void a_new_element_of_a_sensitive_output_leaves_the_users_of_the_others_alone() throws IOException {
+        project = new ProviderProject(project.directory, Components.real());
+        project.environment.put("SKEP_STATE_PASSPHRASE", "seven-green-lanterns");
+        project.write("m/main.tf", """
+                variable "size" {}
+                resource "terraform_data" "key" {
+                  count = var.size
+                  input = count.index
+                }
+                output "keys" {
+                  value     = terraform_data.key[*].id
+                  sensitive = true
+                }
+                """);
+        String topology = """
+                module "m" {
+                  source = "./m"
+                  size   = %d
+                }
+                resource "terraform_data" "user" {
+                  triggers_replace = module.m.keys[0]
+                }
+                """;
+        project.write(topology.formatted(1)).apply();
+
+        assertThat(project.write(topology.formatted(2)).run(0, "plan", "-out=next.plan"))
+                .contains("1 to add, 0 to change, 0 to destroy");
+        project.apply("next.plan");
+
+        project.assertNoChanges();
+    }
+
+    @Test
     void a_provisioner_is_refused_only_if_it_would_run() throws IOException {
         String topology = """
                 resource "fake_object" "a" {

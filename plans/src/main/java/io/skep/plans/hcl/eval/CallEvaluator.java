@@ -13,6 +13,7 @@ import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.eval.function.ResultTypes;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Secret;
@@ -262,7 +263,7 @@ final class CallEvaluator {
     private Value sensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
         if (OpaqueValues.containsUnknown(value)) {
-            return strict.defer(call, scope, List.of(value));
+            return strict.defer(call, scope, List.of(value), Outline.ofSensitive(value));
         }
         if (value instanceof Secret) {
             return value;

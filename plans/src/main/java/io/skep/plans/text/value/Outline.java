@@ -7,9 +7,19 @@ import io.skep.plans.text.value.Value.Later;
  *
  * @param example a value of the same type, or null if the type is not certain. A string is the start of the value.
  * @param planned whether the plan has been asked. Until then, an uncertain type may still become certain.
+ * @param sensitiveParts the list or object that it is, if it is unknown as a whole only because it is sensitive as a whole; else null
  */
-public record Outline(Value example, boolean notNull, boolean planned) {
+public record Outline(Value example, boolean notNull, boolean planned, Value sensitiveParts) {
     public static final Outline NONE = new Outline(Value.NOTHING, false, false);
+
+    public Outline(Value example, boolean notNull, boolean planned) {
+        this(example, notNull, planned, Value.NOTHING);
+    }
+
+    /** Returns the outline of a sensitive value that has unknown parts. */
+    public static Outline ofSensitive(Value partial) {
+        return partial instanceof Later later ? later.outline() : new Outline(Value.NOTHING, true, false, partial);
+    }
 
     /** Returns the outline of a value that is of the example's type, or null. */
     public static Outline like(Value example) {
@@ -47,7 +57,7 @@ public record Outline(Value example, boolean notNull, boolean planned) {
     }
 
     public Outline asPlanned() {
-        return new Outline(example, notNull, true);
+        return new Outline(example, notNull, true, sensitiveParts);
     }
 
     public boolean hasType() {
