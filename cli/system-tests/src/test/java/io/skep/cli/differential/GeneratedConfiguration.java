@@ -24,6 +24,7 @@ final class GeneratedConfiguration {
         EXPRESSION,
         REPETITION,
         LIFECYCLE,
+        CONDITION,
         MOVE,
         PRESENCE,
         FAILURE

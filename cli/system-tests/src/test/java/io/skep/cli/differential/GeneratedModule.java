@@ -7,6 +7,7 @@ import io.skep.cli.differential.Grammar.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -192,7 +193,7 @@ final class GeneratedModule {
             String type = Grammar.pick(Grammar.TYPES, random);
             boolean known = random.nextInt(3) == 0;
             String[] parts = grammar.alternative(type + " variable", random).split(" ⇐ ", 2);
-            declarations.append("variable \"%s\" {\n%s\n}\n".formatted(variable, parts[0].replace("NAME", variable)));
+            declarations.append("variable \"%s\" {\n%s\n%s}\n".formatted(variable, parts[0].replace("NAME", variable), validation(name, variable)));
             RandomGenerator slot = configuration.editable(Edit.EXPRESSION, path + name + " " + variable);
             arguments.append("%s = %s\n"
                     .formatted(
@@ -301,16 +302,28 @@ final class GeneratedModule {
                             other.address(),
                             attribute ? Grammar.pick(List.of(".id", ".input", ".output"), random) : ""));
         }
-        if (random.nextInt(edited ? 2 : 12) == 0) {
-            boolean after = random.nextBoolean();
-            Scope visible = after ? repetition.scope().with("bool", "(self.id != \"\")", false) : repetition.scope();
-            // OpenTofu refuses a condition without a reference.
-            settings.add("%s {\ncondition = local.path == \"\" || %s\nerror_message = \"Rule broken.\"\n}"
-                    .formatted(
-                            after ? "postcondition" : "precondition",
-                            grammar.expression("condition", visible, DEPTH, random)));
-        }
+        condition(name, repetition.scope()).ifPresent(settings::add);
         return settings.isEmpty() ? "" : "lifecycle {\n" + String.join("\n", settings) + "\n}\n";
+    }
+
+    private Optional<String> condition(String name, Scope visible) {
+        String slot = path + name + " condition";
+        RandomGenerator random = configuration.editable(Edit.CONDITION, slot);
+        boolean edited = revisions.of(slot) > 0;
+        if (!edited && random.nextInt(10) > 0) {
+            return Optional.empty();
+        }
+        boolean after = random.nextBoolean();
+        String test = grammar.expression(edited ? "risky condition" : "condition", after ? visible.with("bool", "(self.id != \"\")", false) : visible, DEPTH, random);
+        // OpenTofu refuses a condition without a reference.
+        return Optional.of("%s {\ncondition = local.path == \"\" || %s\nerror_message = \"Rule broken.\"\n}".formatted(after ? "postcondition" : "precondition", test));
+    }
+
+    /** Returns a rule that an edit has added, and that one value in three breaks. */
+    private String validation(String name, String variable) {
+        String slot = path + name + " " + variable + " validation";
+        int remainder = configuration.editable(Edit.CONDITION, slot).nextInt(3);
+        return revisions.of(slot) == 0 ? "" : "validation {\ncondition = length(jsonencode(var.%s)) %% 3 != %d\nerror_message = \"Rule broken.\"\n}\n".formatted(variable, remainder);
     }
 
     private String dependsOn(String name) {
