@@ -2,12 +2,14 @@ package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.provider.object.ConfigValues;
+import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.protocol.ProviderClient;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;
@@ -121,9 +123,9 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
         }
         if (prior instanceof Entries old && old.get(TRIGGERS).equals(planned.get(TRIGGERS))) {
             return Reply.of(
-                    old.get(INPUT).equals(planned.get(INPUT)) ? planned : planned.with(OUTPUT, OpaqueValues.UNKNOWN));
+                    old.get(INPUT).equals(planned.get(INPUT)) ? planned : planned.with(OUTPUT, unknownOutput(planned)));
         }
-        Value output = planned.get(INPUT) instanceof Nothing ? Value.NOTHING : OpaqueValues.UNKNOWN;
+        Value output = planned.get(INPUT) instanceof Nothing ? Value.NOTHING : unknownOutput(planned);
         return new Reply(
                 planned.with(ID, OpaqueValues.UNKNOWN).with(OUTPUT, output),
                 "",
@@ -131,6 +133,13 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
                 false,
                 List.of(),
                 List.of());
+    }
+
+    /** The output will have the input's type. */
+    private static Value unknownOutput(Entries planned) {
+        Value input =
+                new ObjectView(TYPE.block(), List.of()).forExpressions(planned).get(INPUT);
+        return Outline.of(input).orNull().unknown();
     }
 
     @Override

@@ -64,9 +64,12 @@ final class AccessEvaluator {
         Value source = evaluateSource(access.source(), scope, new Text(access.name()));
         if (source instanceof Entries entries && entries.entries().containsKey(access.name())) {
             return entries.get(access.name());
+
         } else if (hasSensitiveParts(source)) {
             return sensitivePart(access, scope, (Later) source, new Text(access.name()));
         }
+
+        shapeOf(source).ifPresent(shape -> readAttribute(shape, access, scope));
         return strict.apply(
                 access,
                 List.of(access.source()),
@@ -80,9 +83,21 @@ final class AccessEvaluator {
     Value evaluateIndex(GetIndex access, Scope scope) {
         Value key = evaluator.evaluateOrThrow(access.key(), scope);
         Value source = evaluateSource(access.source(), scope, key);
+
         if (hasSensitiveParts(source) && Conversions.toText(key).isPresent()) {
             return sensitivePart(access, scope, (Later) source, key);
         }
+
+        if (!OpaqueValues.isUnknown(key) && !OpaqueValues.isSecret(key)) {
+            shapeOf(source)
+                    .ifPresent(shape -> strict.run(
+                            access,
+                            List.of(access.source(), access.key()),
+                            scope,
+                            List.of(shape, key),
+                            operands -> element(operands.get(0), operands.get(1))));
+        }
+
         return strict.apply(
                 access,
                 List.of(access.source(), access.key()),
@@ -112,8 +127,15 @@ final class AccessEvaluator {
                 : strict.wrapSensitive(access, scope, part);
     }
 
+    /** Reading from the shape of an unknown value fails now if reading from the value is certain to fail later. */
+    private static Optional<Value> shapeOf(Value source) {
+        return source instanceof Later later ? later.outline().shape() : Optional.empty();
+    }
+
     private static Outline outlineOf(Value source, Value key) {
-        return source instanceof Later later ? later.outline().part(key) : Outline.NONE;
+        return source instanceof Later || key instanceof Later
+                ? Outline.of(source).part(key)
+                : Outline.NONE;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
@@ -106,12 +107,24 @@ final class CallEvaluator {
         if (expands) {
             Value last = arguments.getLast();
             if (OpaqueValues.isUnknown(last)) {
-                return strict.defer(call, scope, arguments);
+                return strict.defer(call, scope, arguments, ResultTypes.of(name));
             }
             arguments.removeLast();
             arguments.addAll(expandFinalArgument(last, call, scope));
         }
-        OperandDepth depth = function.looksDeep(arguments) ? OperandDepth.DEEP : OperandDepth.SHALLOW;
+        return arguments.stream().anyMatch(OpaqueValues::containsUnknown)
+                ? callWithUnknown(call, function, arguments, scope)
+                : strict.apply(call, call.arguments(), scope, arguments, depthOf(function, arguments), function::call);
+    }
+
+    private static OperandDepth depthOf(Function function, List<Value> arguments) {
+        return function.looksDeep(arguments) ? OperandDepth.DEEP : OperandDepth.SHALLOW;
+    }
+
+    /** Returns as much of a result as the known parts of the arguments, and the outlines of the others, decide. */
+    private Value callWithUnknown(FunctionCall call, Function function, List<Value> arguments, Scope scope) {
+        String name = function.name();
+        OperandDepth depth = depthOf(function, arguments);
         List<Value> inspected = function.inspected(arguments);
         if (depth == OperandDepth.SHALLOW
                 && inspected.size() < arguments.size()
@@ -120,7 +133,23 @@ final class CallEvaluator {
             Value result = strict.run(call, call.arguments(), scope, arguments, function::call);
             return strict.deferParts(call, scope, arguments, result);
         }
-        return strict.apply(call, call.arguments(), scope, arguments, depth, ResultTypes.of(name), function::call);
+
+        List<Value> shapes = arguments.stream()
+                .map(argument -> argument instanceof Value.Later later
+                        ? later.outline().shape().orElse(later)
+                        : argument)
+                .toList();
+        if (arguments.stream().anyMatch(OpaqueValues::isUnknown)
+                && shapes.stream()
+                        .noneMatch(shape -> OpaqueValues.isUnknown(shape) || OpaqueValues.containsSecret(shape))
+                && !function.looksDeep(shapes)) {
+            Value result = strict.run(call, call.arguments(), scope, shapes, function::call);
+            return evaluator.isReevaluating() && ResultTypes.dependsOnlyOnShape(name)
+                    ? strict.deferParts(call, scope, arguments, result)
+                    : strict.defer(call, scope, arguments, Outline.of(result));
+        }
+        return strict.apply(
+                call, call.arguments(), scope, arguments, depth, ResultTypes.of(name, arguments), function::call);
     }
 
     private List<Value> expandFinalArgument(Value last, FunctionCall call, Scope scope) {
@@ -173,7 +202,13 @@ final class CallEvaluator {
             try {
                 Value value = evaluator.evaluateOrThrow(call.arguments().get(index), scope);
                 boolean mayStillFail = index < last && OpaqueValues.containsUnknown(value);
-                return mayStillFail ? strict.defer(call, scope, List.of(value)) : value;
+                return mayStillFail
+                        ? strict.defer(
+                                call,
+                                scope,
+                                List.of(value),
+                                outlineOfTry(value, call.arguments().subList(index + 1, last + 1), scope))
+                        : value;
             } catch (EvaluationFailure failure) {
                 if (failure.diagnostics().isEmpty()) {
                     throw failure; // What it refers to has an error of its own.
@@ -188,6 +223,16 @@ final class CallEvaluator {
                     call.range());
         }
         throw EvaluationFailure.combine(failures);
+    }
+
+    /** Any fallback but a literal is left alone until it is needed, because it may run a program. */
+    private Outline outlineOfTry(Value value, List<Expression> fallbacks, Scope scope) {
+        List<Value> results = new ArrayList<>(List.of(value));
+        for (Expression fallback : fallbacks) {
+            results.add(
+                    fallback instanceof Literal ? evaluator.evaluateOrThrow(fallback, scope) : OpaqueValues.UNKNOWN);
+        }
+        return Outline.ofAny(results);
     }
 
     private Value evaluateCan(FunctionCall call, Scope scope) {

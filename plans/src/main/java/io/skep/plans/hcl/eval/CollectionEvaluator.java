@@ -10,6 +10,7 @@ import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -134,8 +135,8 @@ final class CollectionEvaluator {
 
     Value evaluateSplat(Expression node, Expression sourceExpression, Expression itemExpression, Scope scope) {
         Value source = evaluator.evaluateOrThrow(sourceExpression, scope);
-        if (OpaqueValues.isUnknown(source)) {
-            return strict.defer(node, scope, List.of(source));
+        if (OpaqueValues.isUnknown(source) && !isSingle(Outline.of(source))) {
+            return strict.defer(node, scope, List.of(source), splatOutline(Outline.of(source), itemExpression, scope));
         }
         Value unwrapped = source instanceof Secret secret ? secret.inner() : source;
         if (unwrapped instanceof Nothing) {
@@ -151,6 +152,25 @@ final class CollectionEvaluator {
                     itemExpression, iteration.bodyScope(scope, null, ExpressionPrinter.SPLAT_ITEM)));
         }
         return wrapResult(node, scope, new Items(items), false, source instanceof Secret && !isSingleValue, items);
+    }
+
+    /** Before the plan is asked, a value may still turn out to be sensitive. */
+    private boolean isSingle(Outline source) {
+        return evaluator.isReevaluating()
+                && source.notNull()
+                && source.hasType()
+                && !(source.example() instanceof Items);
+    }
+
+    private Outline splatOutline(Outline source, Expression itemExpression, Scope scope) {
+        if (!(source.example() instanceof Items)) {
+            return Outline.NONE;
+        }
+        List<Value> items = Outline.elements(source.unknown()).stream()
+                .map(item -> evaluator.evaluateIfNeeded(
+                        itemExpression, scope.withValues(Map.of(ExpressionPrinter.SPLAT_ITEM, item))))
+                .toList();
+        return source.shape().isPresent() ? Outline.of(new Items(items)) : Outline.listOf(Outline.ofAny(items));
     }
 
     private Value wrapResult(

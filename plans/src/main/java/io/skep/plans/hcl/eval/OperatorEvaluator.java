@@ -73,7 +73,10 @@ final class OperatorEvaluator {
         }
         List<Value> operands = evaluator.evaluateAll(List.of(binary.left(), binary.right()), scope);
         boolean isEquality = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL;
-        if (isEquality && differ(operands.get(0), operands.get(1))) {
+        // A list or an object is not null, even if it holds a secret.
+        if (isEquality
+                && (operands.contains(Value.NOTHING) || operands.stream().anyMatch(OpaqueValues::containsUnknown))
+                && Outline.differ(operands.get(0), operands.get(1))) {
             return new Bool(binary.operator() == BinaryOperator.NOT_EQUAL);
         }
         return strict.apply(
@@ -84,13 +87,6 @@ final class OperatorEvaluator {
                 isEquality ? OperandDepth.DEEP : OperandDepth.SHALLOW,
                 "+-*/%".contains(binary.operator().symbol()) ? NUMBER : BOOL,
                 values -> applyBinary(binary.operator(), values.get(0), values.get(1)));
-    }
-
-    /** A list or an object is not null, whatever it holds. */
-    private static boolean differ(Value left, Value right) {
-        return Outline.differ(left, right)
-                || (left instanceof Value.Nothing && (right instanceof Value.Items || right instanceof Value.Entries))
-                || (right instanceof Value.Nothing && (left instanceof Value.Items || left instanceof Value.Entries));
     }
 
     private Value evaluateLogical(Binary binary, Scope scope) {
@@ -125,8 +121,11 @@ final class OperatorEvaluator {
         if (OpaqueValues.containsUnknown(condition)) {
             Value whenTrue = evaluator.evaluateIfNeeded(conditional.whenTrue(), scope);
             Value whenFalse = evaluator.evaluateIfNeeded(conditional.whenFalse(), scope);
-            return strict.defer(
-                    conditional, scope, List.of(condition, whenTrue, whenFalse), Outline.ofEither(whenTrue, whenFalse));
+            List<Value> operands = List.of(condition, whenTrue, whenFalse);
+            // Before the plan is asked, the condition may still turn out to be sensitive or invalid.
+            return evaluator.isReevaluating()
+                    ? strict.deferParts(conditional, scope, operands, either(whenTrue, whenFalse))
+                    : strict.defer(conditional, scope, operands, Outline.ofEither(whenTrue, whenFalse));
         }
         boolean isTrue = requireBool(OpaqueValues.reveal(condition), conditional.condition(), scope);
         Value selected = evaluator.evaluateOrThrow(isTrue ? conditional.whenTrue() : conditional.whenFalse(), scope);
@@ -137,6 +136,18 @@ final class OperatorEvaluator {
         return OpaqueValues.containsUnknown(result)
                 ? strict.defer(conditional, scope, List.of(result))
                 : strict.wrapSensitive(conditional, scope, result);
+    }
+
+    /** Returns what two results have in common. As in Terraform, that can be null, a number, emptiness or a list's length. */
+    private static Value either(Value first, Value second) {
+        if (first.equals(second)
+                && (first instanceof Numeric || (OpaqueValues.isEmpty(first) && !(first instanceof Value.Text)))) {
+            return first;
+        }
+        Outline outline = Outline.ofEither(first, second).asPlanned();
+        return first instanceof Value.Items && second instanceof Value.Items
+                ? outline.shape().orElse(outline.unknown())
+                : outline.unknown();
     }
 
     /**

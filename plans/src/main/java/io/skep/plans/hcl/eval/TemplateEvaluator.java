@@ -40,9 +40,8 @@ final class TemplateEvaluator {
         if (fragments.values.stream().anyMatch(OpaqueValues::containsUnknown)) {
             List<Value> start =
                     fragments.values.stream().takeWhile(Text.class::isInstance).toList();
-            // A combining character may follow, and change the last one.
-            String text = Evaluator.normalize(join(start)).replaceFirst("[\\p{L}\\p{M}\\p{N}<=>]\\z", "");
-            return strict.defer(template, scope, fragments.values, Outline.ofResult(new Text(text)));
+            return strict.defer(
+                    template, scope, fragments.values, Outline.startingWith(Evaluator.normalize(join(start))));
         }
         return strict.apply(
                 template,

@@ -7,6 +7,7 @@ import io.skep.plans.provider.protocol.ValueSchema.Trait;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,7 +38,8 @@ public final class ConfigValues {
     public static Value convert(ValueSchema schema, Value given, String path) {
         Value value = Values.revealed(given);
         if (OpaqueValues.isUnknown(value)) {
-            return OpaqueValues.UNKNOWN;
+            // Where any type is allowed, only the value tells which it is.
+            return schema.shape() == Shape.DYNAMIC ? Outline.of(value).unknown() : OpaqueValues.UNKNOWN;
         }
         if (value instanceof Nothing) {
             if (schema.is(Trait.REQUIRED)) {

@@ -174,8 +174,8 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
 
     /** Converts one level of a value to the form that expressions expect. */
     private static Value plain(ValueSchema schema, Value value, BiFunction<ValueSchema, Value, Value> parts) {
-        if (value instanceof Later) {
-            return unknown(schema);
+        if (value instanceof Later later) {
+            return schema.shape() == Shape.DYNAMIC ? later.outline().unknown() : unknown(schema);
         }
         if (schema.shape() == Shape.DYNAMIC && value instanceof Entries typed) {
             return plain(ValueSchema.ofType(typed.get("type")), typed.get("value"), parts);

@@ -64,7 +64,9 @@ public final class Unification {
 
     private static Value example(Value value, Function<Outline, Value> untyped) {
         if (value instanceof Value.Later(var _, var _, Outline outline)) {
-            return outline.hasType() ? outline.example() : untyped.apply(outline);
+            return outline.hasType()
+                    ? example(outline.shape().orElse(outline.example()), untyped)
+                    : untyped.apply(outline);
         }
         return OpaqueValues.mapElements(value, part -> example(part, untyped));
     }
@@ -72,7 +74,7 @@ public final class Unification {
     /** Returns a value with {@link OpaqueValues#UNKNOWN} for each part whose conversion has to wait. */
     private static Value converted(Value value, Value least, Value most) {
         if (value instanceof Value.Later(var _, var _, Outline outline)) {
-            return outline.hasType() && outline.example().equals(most)
+            return outline.hasType() && example(value, _ -> Value.NOTHING).equals(most)
                     ? value
                     : OpaqueValues.UNKNOWN.with(new Outline(withoutTexts(least), outline.notNull(), outline.planned()));
         } else if (value instanceof Items(var items) && least instanceof Items low && most instanceof Items high) {

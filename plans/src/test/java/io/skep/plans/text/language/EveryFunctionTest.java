@@ -127,8 +127,8 @@ class EveryFunctionTest {
 
         Value result = evaluate(parse(substitution.text), Map.of("hidden", unknown));
 
-        if (substitution.text.matches("coalesce(list)?\\(.*, hidden\\)")) {
-            // The first argument decides, so the second is not needed.
+        if (substitution.text.matches("coalesce(list)?\\(.*, hidden\\)|lookup\\(.*, \"a\", hidden\\)")) {
+            // The first argument decides, so the last is not needed.
             assertThat(result).isEqualTo(evaluate(parse(substitution.text), Map.of("hidden", plainValue)));
             return;
         }

@@ -113,7 +113,10 @@ public final class TypeConversion {
             return fits && (given.notNull() || !hasDefault)
                     ? later
                     : deferred(later, type, fallback, path)
-                            .with(new Outline(example(type), given.notNull() || hasDefault, given.planned()));
+                            .with(new Outline(
+                                    hasDefault && !given.notNull() ? example(type) : example(type, given),
+                                    given.notNull() || hasDefault,
+                                    given.planned()));
         }
         return Values.revealed(value) instanceof Nothing && !(fallback instanceof Nothing)
                 ? fallback
@@ -127,6 +130,19 @@ public final class TypeConversion {
                 .with("default", fallback)
                 .with("name", Values.text(path));
         return new Later(new Value.Source(LATE_CONVERSION, inputs), OpaqueValues.origins(List.of(value)));
+    }
+
+    /** A list or a map keeps the length or the keys of the value that it is converted from. */
+    private static Value example(TypeConstraint type, Outline given) {
+        Optional<TypeConstraint> element = switch (type) {
+            case TypeConstraint.ListOf list when given.example() instanceof Items -> Optional.of(list.element());
+            case TypeConstraint.MapOf map when given.example() instanceof Entries -> Optional.of(map.element());
+            default -> Optional.empty();
+        };
+        return element.flatMap(inner -> given.shape()
+                        .map(shape -> OpaqueValues.mapElements(
+                                shape, _ -> Outline.like(example(inner)).unknown())))
+                .orElse(example(type));
     }
 
     /** Returns the {@link Outline#example} of a type. */

@@ -25,8 +25,14 @@ final class ChoiceFunctions {
                     .allowsUnknownFrom(0)
                     .structural()
                     .implementedBy(ChoiceFunctions::coalesceList),
-            Function.named("alltrue").param(LIST, "list").implementedBy(args -> combineBools(args, true)),
-            Function.named("anytrue").param(LIST, "list").implementedBy(args -> combineBools(args, false)));
+            Function.named("alltrue")
+                    .param(LIST, "list")
+                    .allowsUnknownElements()
+                    .implementedBy(args -> combineBools(args, true)),
+            Function.named("anytrue")
+                    .param(LIST, "list")
+                    .allowsUnknownElements()
+                    .implementedBy(args -> combineBools(args, false)));
 
     private ChoiceFunctions() {}
 
@@ -36,9 +42,12 @@ final class ChoiceFunctions {
         return unified.stream()
                 .filter(value -> !(value instanceof Value.Nothing) && !value.equals(new Text("")))
                 .findFirst()
-                .map(first -> first instanceof Value.Later later
-                        ? OpaqueValues.UNKNOWN.with(Outline.ofResult(
-                                later.outline().example() instanceof Text ? new Text("") : Value.NOTHING))
+                .map(first -> first instanceof Value.Later
+                        ? Outline.ofResult(
+                                        Outline.of(first).example() instanceof Text
+                                                ? new Text("")
+                                                : Outline.ofAny(unified).example())
+                                .unknown()
                         : first)
                 .orElseThrow(() -> args.callFailure("all arguments are null or empty."));
     }
@@ -54,14 +63,17 @@ final class ChoiceFunctions {
                 .filter(value ->
                         Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isUnknown(value)))
                 .findFirst()
-                .map(first ->
-                        Conversions.toList(first).<Value>map(Value.Items::new).orElse(OpaqueValues.UNKNOWN))
+                .map(first -> Conversions.toList(first)
+                        .<Value>map(Value.Items::new)
+                        .orElseGet(() -> ResultTypes.of("concat", args.values()).unknown()))
                 .orElseThrow(() -> args.callFailure("all lists are empty."));
     }
 
     private static Value combineBools(FunctionArguments args, boolean requireAll) {
         boolean result = requireAll;
-        for (Value item : args.list(0)) {
+        for (Value item : args.list(0).stream()
+                .filter(each -> !OpaqueValues.isUnknown(each))
+                .toList()) {
             boolean isTrue = !(item instanceof Value.Nothing)
                     && Conversions.toBool(item)
                             .orElseThrow(
@@ -69,6 +81,8 @@ final class ChoiceFunctions {
                             .truth();
             result = requireAll ? (result && isTrue) : (result || isTrue);
         }
-        return new Bool(result);
+        return result == requireAll && OpaqueValues.containsUnknown(args.get(0))
+                ? ResultTypes.of("alltrue").unknown()
+                : new Bool(result);
     }
 }

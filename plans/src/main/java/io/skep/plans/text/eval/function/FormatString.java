@@ -255,7 +255,7 @@ final class FormatString {
      */
     private static Value formatList(FunctionArguments args) {
         List<Value> values = args.values().subList(1, args.count());
-        if (values.stream().anyMatch(value -> OpaqueValues.isUnknown(value) && !Function.isUnknownPrimitive(value))) {
+        if (values.stream().anyMatch(value -> OpaqueValues.isUnknown(value) && !Function.isUnknownSingle(value))) {
             return OpaqueValues.UNKNOWN.with(ResultTypes.of("formatlist"));
         }
         List<Optional<List<Value>>> lists =

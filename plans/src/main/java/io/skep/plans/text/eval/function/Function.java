@@ -2,7 +2,6 @@ package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
@@ -89,15 +88,21 @@ public final class Function {
         return structuralUnless(values -> values.stream().anyMatch(OpaqueValues::containsSecret));
     }
 
+    /** Marks the function as one that takes unknown elements, and returns {@link OpaqueValues#UNKNOWN} for what they decide. */
+    Function allowsUnknownElements() {
+        return allowsUnknownFrom(Integer.MAX_VALUE);
+    }
+
     /** Returns the arguments that must be known, apart from their elements. */
     public List<Value> inspected(List<Value> arguments) {
         return arguments.subList(0, Math.min(firstUnknownAllowed, arguments.size()));
     }
 
-    /** Returns whether a value is unknown, but certain to be no collection. */
-    static boolean isUnknownPrimitive(Value value) {
+    /** Returns whether a value is unknown, but certain to be no list or set. */
+    static boolean isUnknownSingle(Value value) {
         return value instanceof Value.Later later
-                && Conversions.toText(later.outline().example()).isPresent();
+                && later.outline().hasType()
+                && !(later.outline().example() instanceof Value.Items);
     }
 
     Function implementedBy(Body implementation) {

@@ -9,6 +9,7 @@ import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -35,14 +36,13 @@ final class ListFunctions {
             Function.named("contains")
                     .param(LIST, "list")
                     .param(ANY, "value")
-                    .structuralUnless(values -> values.size() != 2
-                            || values.stream().anyMatch(OpaqueValues::containsSecret)
-                            || OpaqueValues.containsUnknown(values.get(1))
-                            || !Conversions.toList(values.getFirst())
-                                    .orElse(List.of())
-                                    .contains(values.get(1)))
-                    .implementedBy(args -> new Bool(args.list(0).contains(args.get(1)))),
-            Function.named("index").param(LIST, "list").param(ANY, "value").implementedBy(ListFunctions::indexOf),
+                    .allowsUnknownFrom(1)
+                    .implementedBy(ListFunctions::contains),
+            Function.named("index")
+                    .param(LIST, "list")
+                    .param(ANY, "value")
+                    .allowsUnknownElements()
+                    .implementedBy(ListFunctions::indexOf),
             Function.named("distinct").param(LIST, "list").implementedBy(ListFunctions::distinct),
             Function.named("flatten")
                     .param(LIST, "list")
@@ -52,10 +52,7 @@ final class ListFunctions {
                     .param(LIST, "list")
                     .structural()
                     .implementedBy(args -> new Items(args.list(0).reversed())),
-            Function.named("sort")
-                    .param(LIST, "list")
-                    .implementedBy(args ->
-                            Values.texts(args.strings(0).stream().sorted().toList())),
+            Function.named("sort").param(LIST, "list").allowsUnknownElements().implementedBy(ListFunctions::sort),
             Function.named("element")
                     .param(LIST, "list")
                     .param(INTEGER, "index")
@@ -119,12 +116,33 @@ final class ListFunctions {
         return new Items(List.copyOf(new LinkedHashSet<>(unified)));
     }
 
-    private static Value indexOf(FunctionArguments args) {
-        int position = args.list(0).indexOf(args.get(1));
-        if (position < 0) {
-            throw args.callFailure("the list does not contain the value.");
+    private static Value contains(FunctionArguments args) {
+        Value sought = args.get(1);
+        if (!OpaqueValues.containsUnknown(sought) && args.list(0).contains(sought)) {
+            return new Bool(true);
         }
-        return Values.number(position);
+        return args.list(0).stream().allMatch(item -> Outline.differ(item, sought))
+                ? new Bool(false)
+                : ResultTypes.of("contains").unknown();
+    }
+
+    private static Value indexOf(FunctionArguments args) {
+        List<Value> list = args.list(0);
+        for (int position = 0; position < list.size(); position++) {
+            if (!Outline.differ(list.get(position), args.get(1))) {
+                return OpaqueValues.containsUnknown(list.get(position)) || OpaqueValues.containsUnknown(args.get(1))
+                        ? ResultTypes.of("index").unknown()
+                        : Values.number(position);
+            }
+        }
+        throw args.callFailure("the list does not contain the value.");
+    }
+
+    private static Value sort(FunctionArguments args) {
+        return OpaqueValues.containsUnknown(args.get(0))
+                ? OpaqueValues.mapElements(
+                        args.get(0), _ -> Outline.like(new Text("")).unknown())
+                : Values.texts(args.strings(0).stream().sorted().toList());
     }
 
     /** Returns whether flattening would have to inspect an unknown or sensitive value. */
@@ -133,7 +151,7 @@ final class ListFunctions {
                 .map(items -> items.stream().anyMatch(ListFunctions::containsOpaqueList))
                 .orElse(!(value instanceof Entries)
                         && Function.containsOpaque(value)
-                        && !Function.isUnknownPrimitive(value));
+                        && !Function.isUnknownSingle(value));
     }
 
     private static Items flatten(List<Value> items) {

@@ -33,6 +33,7 @@ final class MapFunctions {
                     .param(MAP, "inputMap")
                     .param(TEXT, "key")
                     .optionalParam(NULLABLE, "default")
+                    .allowsUnknownFrom(2)
                     .structural()
                     .implementedBy(MapFunctions::lookup),
             Function.named("merge").varargs(NULLABLE, "maps").structural().implementedBy(MapFunctions::merge),

@@ -6,6 +6,7 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
@@ -53,7 +54,8 @@ final class StringFunctions {
             Function.named("startswith")
                     .param(TEXT, "str")
                     .param(TEXT, "prefix")
-                    .implementedBy(args -> new Bool(args.text(0).startsWith(args.text(1)))),
+                    .allowsUnknownFrom(0)
+                    .implementedBy(StringFunctions::startsWith),
             Function.named("endswith")
                     .param(TEXT, "str")
                     .param(TEXT, "suffix")
@@ -69,6 +71,19 @@ final class StringFunctions {
             Function.named("split").param(TEXT, "separator").param(TEXT, "str").implementedBy(StringFunctions::split));
 
     private StringFunctions() {}
+
+    private static Value startsWith(FunctionArguments args) {
+        if (args.values().stream().noneMatch(OpaqueValues::isUnknown)) {
+            return new Bool(args.text(0).startsWith(args.text(1)));
+        }
+        if (args.get(0) instanceof Value.Later later && args.get(1) instanceof Text(String prefix)) {
+            String start = later.outline().example() instanceof Text(String text) ? text : "";
+            if (start.length() >= prefix.length()) {
+                return new Bool(start.startsWith(prefix));
+            }
+        }
+        return ResultTypes.of("startswith").unknown();
+    }
 
     /** Maps each code point separately, so that the length never changes. For example, \u00df stays as it is. */
     private static String mapCodePoints(String text, IntUnaryOperator mapper) {
