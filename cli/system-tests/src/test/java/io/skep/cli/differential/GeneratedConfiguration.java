@@ -4,8 +4,10 @@ import io.skep.cli.differential.Grammar.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** A generated root module with its child modules, and the edits that it offers. */
@@ -40,6 +42,7 @@ final class GeneratedConfiguration {
 
     private final SortedMap<String, String> files = new TreeMap<>(FIXTURES);
     private final SortedMap<Edit, List<String>> slots = new TreeMap<>();
+    private final Set<String> createBeforeDestroy = new TreeSet<>();
     private final String root;
 
     GeneratedConfiguration(Grammar grammar, Revisions revisions) {
@@ -72,6 +75,17 @@ final class GeneratedConfiguration {
 
     void addFile(String path, String text) {
         files.put(path, text);
+    }
+
+    void addCreateBeforeDestroy(String block) {
+        createBeforeDestroy.add(block);
+    }
+
+    /** Returns whether the block of an instance has the setting itself. */
+    boolean setsCreateBeforeDestroy(String address) {
+        String block = GeneratedModule.withoutRenames(address).replaceAll("\\[(\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)]", "");
+        return createBeforeDestroy.contains(
+                block.replaceAll("module\\.(\\w+)\\.", "$1/").replaceFirst("\\w+\\.", ""));
     }
 
     String root() {

@@ -26,7 +26,12 @@ final class GeneratedModule {
     /** A block's {@code count} or {@code for_each}, the scope inside the block, and a template for the instance's key. */
     private record Repetition(Repeat repeat, String argument, Scope scope, String key) {}
 
-    private record Block(String address, Repeat repeat) {}
+    private record Block(String address, Repeat repeat) {
+        /** skep hides what a provider computes from a key. */
+        boolean hasPlainId() {
+            return !address.startsWith("tls_");
+        }
+    }
 
     private final GeneratedConfiguration configuration;
     private final Revisions revisions;
@@ -107,8 +112,8 @@ final class GeneratedModule {
             body += "triggers_replace = " + expression(name + " trigger", "string", repetition.scope()) + "\n";
         } else if (trigger == 2 && !resources.isEmpty()) {
             Block other = Grammar.pick(resources, random);
-            body += "triggers_replace = join(\",\", %s[*].id)\n"
-                    .formatted(other.repeat() == Repeat.FOR_EACH ? "values(" + other.address() + ")" : other.address());
+            String all = other.repeat() == Repeat.FOR_EACH ? "values(" + other.address() + ")" : other.address();
+            body += other.hasPlainId() ? "triggers_replace = join(\",\", %s[*].id)\n".formatted(all) : "";
         }
         addResource(name, address, repetition, body, List.of("input", "triggers_replace"));
         export(address, repetition.repeat(), "input", type, known);
@@ -165,7 +170,6 @@ final class GeneratedModule {
         if (repetition.repeat() == Repeat.ONCE) {
             scope = scope.with("list", address + ".subject[*].common_name", false);
         }
-        export(address, repetition.repeat(), "key_algorithm", "string", false);
     }
 
     /** Adds a resource that nothing refers to, so that edits can remove it, or move it between kinds of keys. */
@@ -193,7 +197,8 @@ final class GeneratedModule {
             String type = Grammar.pick(Grammar.TYPES, random);
             boolean known = random.nextInt(3) == 0;
             String[] parts = grammar.alternative(type + " variable", random).split(" ⇐ ", 2);
-            declarations.append("variable \"%s\" {\n%s\n%s}\n".formatted(variable, parts[0].replace("NAME", variable), validation(name, variable)));
+            declarations.append("variable \"%s\" {\n%s\n%s}\n"
+                    .formatted(variable, parts[0].replace("NAME", variable), validation(name, variable)));
             RandomGenerator slot = configuration.editable(Edit.EXPRESSION, path + name + " " + variable);
             arguments.append("%s = %s\n"
                     .formatted(
@@ -262,7 +267,7 @@ final class GeneratedModule {
             return new Repetition(repeat, "count = " + count + "\n", inner, "${count.index}");
         }
         List<Block> keyed = resources.stream()
-                .filter(block -> block.repeat() == Repeat.FOR_EACH)
+                .filter(block -> block.repeat() == Repeat.FOR_EACH && block.hasPlainId())
                 .toList();
         boolean chained = !keyed.isEmpty() && fixed.nextInt(3) == 0;
         String collection = chained
@@ -280,6 +285,7 @@ final class GeneratedModule {
         List<String> settings = new ArrayList<>();
         if (random.nextInt(5) == 0) {
             settings.add("create_before_destroy = true");
+            configuration.addCreateBeforeDestroy(path + name);
         }
         if (random.nextInt(8) == 0) {
             settings.add("ignore_changes = "
@@ -314,16 +320,24 @@ final class GeneratedModule {
             return Optional.empty();
         }
         boolean after = random.nextBoolean();
-        String test = grammar.expression(edited ? "risky condition" : "condition", after ? visible.with("bool", "(self.id != \"\")", false) : visible, DEPTH, random);
+        String test = grammar.expression(
+                edited ? "risky condition" : "condition",
+                after ? visible.with("bool", "(self.id != \"\")", false) : visible,
+                DEPTH,
+                random);
         // OpenTofu refuses a condition without a reference.
-        return Optional.of("%s {\ncondition = local.path == \"\" || %s\nerror_message = \"Rule broken.\"\n}".formatted(after ? "postcondition" : "precondition", test));
+        return Optional.of("%s {\ncondition = local.path == \"\" || %s\nerror_message = \"Rule broken.\"\n}"
+                .formatted(after ? "postcondition" : "precondition", test));
     }
 
     /** Returns a rule that an edit has added, and that one value in three breaks. */
     private String validation(String name, String variable) {
         String slot = path + name + " " + variable + " validation";
         int remainder = configuration.editable(Edit.CONDITION, slot).nextInt(3);
-        return revisions.of(slot) == 0 ? "" : "validation {\ncondition = length(jsonencode(var.%s)) %% 3 != %d\nerror_message = \"Rule broken.\"\n}\n".formatted(variable, remainder);
+        return revisions.of(slot) == 0
+                ? ""
+                : "validation {\ncondition = length(jsonencode(var.%s)) %% 3 != %d\nerror_message = \"Rule broken.\"\n}\n"
+                        .formatted(variable, remainder);
     }
 
     private String dependsOn(String name) {
@@ -343,6 +357,11 @@ final class GeneratedModule {
             address += "x";
         }
         return address;
+    }
+
+    /** Returns an address as it was before any edit renamed a block in it. */
+    static String withoutRenames(String address) {
+        return address.replaceAll("(\\.[a-z]\\d)x+", "$1");
     }
 
     private String expression(String name, String section, Scope visible) {

@@ -1,5 +1,6 @@
 package io.skep.cli.differential;
 
+import io.skep.cli.differential.Comparison.Stage;
 import io.skep.cli.differential.GeneratedConfiguration.ExtraProvider;
 import io.skep.cli.differential.Tool.Result;
 import io.skep.cli.differential.Tool.Saved;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -23,11 +25,12 @@ import java.util.stream.Stream;
 
 /** Takes the configuration of one seed through its edits with both tools, and stops at the first difference that is not meant. */
 final class GeneratedRun {
+
     private static final int STEPS = 4;
 
     /** Why a tool refuses a plan, in the words of either. */
     private static final Map<String, Pattern> REASONS = Map.of(
-            "a condition", Pattern.compile("(?m)^\\W*Rule broken|: Rule broken"),
+            "a condition", Pattern.compile("(?m)Rule\\sbroken\\.$"),
             "prevent_destroy", Pattern.compile("prevent_destroy"),
             "unknown instances",
                     Pattern.compile("(?s)(count|for_each).*(until apply|after apply|during apply|plan time)"));
@@ -41,6 +44,10 @@ final class GeneratedRun {
     private final Tool skep;
     private final List<String> history = new ArrayList<>();
     private SortedMap<String, Value> state = new TreeMap<>();
+
+    private GeneratedConfiguration configuration;
+    private Optional<String> target = Optional.empty();
+    private boolean destroys;
 
     private enum Outcome {
         APPLIED,
@@ -57,10 +64,12 @@ final class GeneratedRun {
         this.directory = directory;
         this.tally = tally;
         random = new SplittableRandom(seed).split();
-        ExtraProvider provider = new GeneratedConfiguration(grammar, new Revisions(seed)).provider;
+        configuration = new GeneratedConfiguration(grammar, new Revisions(seed));
         openTofu = new OpenTofu(Files.createDirectories(directory.resolve("opentofu")), Map.of());
         skep = new InProcessSkep(
-                Files.createDirectories(directory.resolve("skep")), Map.of(), provider == ExtraProvider.TLS);
+                Files.createDirectories(directory.resolve("skep")),
+                Map.of(),
+                configuration.provider == ExtraProvider.TLS);
     }
 
     void run() throws IOException, InterruptedException {
@@ -83,6 +92,9 @@ final class GeneratedRun {
             }
             outcome = step(current, edits, options(step == STEPS - 1, edits));
         }
+        if (history.size() < STEPS) {
+            tally.accept("seeds that end early");
+        }
     }
 
     /** A failed apply has already moved its objects, so undoing its edits keeps the new names. */
@@ -104,7 +116,7 @@ final class GeneratedRun {
                         !address.matches("output\\..*|(.*\\.)?data\\.local_file.*") && !address.endsWith(Tool.DEPOSED))
                 .toList();
         List<String> options = new ArrayList<>();
-        if (last && random.nextInt(3) == 0) {
+        if (last && random.nextInt(3) == 0 && !addresses.isEmpty()) {
             options.add("-destroy");
         }
         // The addresses are those from before the moves.
@@ -128,43 +140,64 @@ final class GeneratedRun {
         history.add("step %d: edit %s, plan %s".formatted(history.size() + 1, edits, options));
         tally.accept("steps");
         options.forEach(option -> tally.accept("option " + option.split("=", 2)[0]));
-        write(new GeneratedConfiguration(grammar, revisions));
+        configuration = new GeneratedConfiguration(grammar, revisions);
+        target = options.stream()
+                .filter(option -> option.startsWith("-target="))
+                .map(option -> option.split("=", 2)[1])
+                .findFirst();
+        write();
         List<String> plan = command(options, "plan", "-no-color", "-out=" + Tool.PLAN_FILE);
         Result expected = openTofu.run(plan);
         Result actual = skep.run(plan);
         if (expected.exit() != 0 || actual.exit() != 0) {
             reasons(expected).forEach(reason -> tally.accept("refused for " + reason));
             if (expected.exit() != actual.exit() || Collections.disjoint(reasons(expected), reasons(actual))) {
-                judge(List.of(ofResults("plan", expected, actual)));
+                judge(Stage.EXIT, List.of(ofResults("plan", expected, actual)));
             }
             return Outcome.REFUSED;
         }
         Saved saved = openTofu.savedPlan();
+        destroys = saved.changes().values().stream()
+                .anyMatch(planned -> planned.actions().equals("delete"));
         saved.changes().values().forEach(planned -> tally.accept("action " + planned.actions()));
         saved.moves().forEach((_, _) -> tally.accept("action move"));
-        judge(Mismatch.ofPlans(saved, skep.savedPlan()));
-        return apply(options);
+        List<Mismatch> mismatches = Mismatch.ofPlans(saved, skep.savedPlan());
+        judge(Stage.PLAN, mismatches);
+        if (mismatches.stream().noneMatch(Mismatch::isAction)) {
+            return apply(options, true);
+        }
+        // Other actions must still lead to the same state, but what they leave in files may differ.
+        if (target.isEmpty()) {
+            apply(options, false);
+        }
+
+        return Outcome.PARTED;
     }
 
-    private Outcome apply(List<String> options) throws IOException, InterruptedException {
+    private Outcome apply(List<String> options, boolean sameActions) throws IOException, InterruptedException {
         List<String> saved = List.of("apply", "-no-color", Tool.PLAN_FILE);
         Result expected = openTofu.run(saved);
         Result actual =
                 skep.run(random.nextInt(4) > 0 ? saved : command(options, "apply", "-no-color", "-auto-approve"));
         boolean failed = expected.exit() != 0;
         if (failed != (actual.exit() != 0)) {
-            judge(List.of(ofResults("apply", expected, actual)));
+            judge(Stage.EXIT, List.of(ofResults("apply", expected, actual)));
             return Outcome.PARTED;
         }
         history.add(history.removeLast() + (failed ? ", failed apply" : ", apply"));
         reasons(expected).forEach(reason -> tally.accept("failed for " + reason));
         state = openTofu.state();
+        if (failed && !sameActions) {
+            return Outcome.PARTED;
+        }
         List<Mismatch> mismatches = Mismatch.ofStates(state, skep.state());
-        judge(mismatches);
+        judge(failed ? Stage.FAILED_STATE : Stage.STATE, mismatches);
         if (!failed && options.stream().allMatch(option -> option.startsWith("-replace"))) {
             checkNextPlan();
         }
-        return !mismatches.isEmpty() ? Outcome.PARTED : failed ? Outcome.FAILED : Outcome.APPLIED;
+        return !mismatches.stream().allMatch(Mismatch::isOutput)
+                ? Outcome.PARTED
+                : failed ? Outcome.FAILED : Outcome.APPLIED;
     }
 
     /** Some configurations settle in neither tool, such as a file that its deposed predecessor deletes. */
@@ -175,12 +208,12 @@ final class GeneratedRun {
             Result expected = openTofu.run(plan);
             tally.accept("next plans with changes");
             if (expected.exit() != actual.exit()) {
-                judge(List.of(ofResults("next plan", expected, actual)));
+                judge(Stage.EXIT, List.of(ofResults("next plan", expected, actual)));
             }
         }
     }
 
-    private void write(GeneratedConfiguration configuration) throws IOException {
+    private void write() throws IOException {
         for (Map.Entry<String, String> file : configuration.files().entrySet()) {
             for (String tool : List.of("opentofu", "skep")) {
                 Path path = directory.resolve(tool).resolve(file.getKey());
@@ -210,13 +243,22 @@ final class GeneratedRun {
 
     private static Value describe(Result result) {
         int error = result.output().indexOf("Error");
-        return Values.text(
-                result.exit() == 0
-                        ? "succeeds"
-                        : "exits with " + result.exit() + "\n" + result.output().substring(Math.max(error, 0)));
+        return result.exit() == 0
+                ? Values.text("succeeds")
+                : Values.text(
+                        "exits with " + result.exit() + "\n" + result.output().substring(Math.max(error, 0)));
     }
 
-    private void judge(List<Mismatch> mismatches) {
+    private void judge(Stage stage, List<Mismatch> all) {
+        Comparison comparison = new Comparison(stage, all, configuration, target, destroys);
+        all.stream()
+                .flatMap(mismatch -> MeantDifference.explaining(mismatch, comparison).stream())
+                .distinct()
+                .forEach(meant -> tally.accept("meant: " + meant));
+        List<Mismatch> mismatches = all.stream()
+                .filter(mismatch ->
+                        MeantDifference.explaining(mismatch, comparison).isEmpty())
+                .toList();
         if (!mismatches.isEmpty()) {
             throw new AssertionError(
                     "Seed %d differs. Replay it with -Dskep.seed=%d -Dskep.runs=1. Its files are in %s.%n%s%n%s"

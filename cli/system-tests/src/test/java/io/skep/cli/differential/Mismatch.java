@@ -2,6 +2,7 @@ package io.skep.cli.differential;
 
 import io.skep.cli.differential.Tool.Saved;
 import io.skep.plans.provider.object.ObjectView;
+import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -46,14 +47,22 @@ record Mismatch(String place, Value openTofu, Value skep) {
 
     private static Map<String, Value> facts(Saved plan) {
         Map<String, Value> values = new TreeMap<>();
-        plan.changes().forEach((address, planned) -> values.put(address, planned.after()));
+        plan.changes()
+                .forEach((address, planned) -> values.put(
+                        address,
+                        address.startsWith("output.") ? planned.after() : ObjectView.withoutEmpty(planned.after())));
         Map<String, Value> facts = facts(values);
         plan.changes().forEach((address, planned) -> {
             if (!address.startsWith("output.")) {
                 facts.put(address + " action", Values.text(planned.actions()));
             }
         });
-        plan.moves().forEach((address, former) -> facts.put(address + " moved from", Values.text(former)));
+        plan.moves().forEach((address, former) -> {
+            // OpenTofu's plan to destroy starts from a state in which the moves are done.
+            if (!Values.text("delete").equals(facts.get(address + " action"))) {
+                facts.put(address + " moved from", Values.text(former));
+            }
+        });
         return facts;
     }
 
@@ -65,10 +74,12 @@ record Mismatch(String place, Value openTofu, Value skep) {
             } else if (address.endsWith(Tool.DEPOSED)) {
                 // An address may have several, which each tool numbers in its own way.
                 facts.put(address, Values.text("exists"));
-            } else if (ObjectView.withoutEmpty(value) instanceof Entries(var attributes)) {
+            } else if (value instanceof Entries(var attributes)) {
                 attributes.forEach((name, part) -> {
-                    if (!address.contains("tls_") || REPEATABLE.contains(name)) {
-                        facts.put(address + " " + name, withoutRandom(part));
+                    if (!address.contains("tls_")) {
+                        facts.put(address + " " + name, withoutRandom(withoutType(part)));
+                    } else if (REPEATABLE.contains(name)) {
+                        facts.put(address + " " + name, ValueSchema.part(ObjectView.withoutEmpty(value), name));
                     }
                 });
             }
@@ -76,10 +87,40 @@ record Mismatch(String place, Value openTofu, Value skep) {
         return facts;
     }
 
+    /** A state holds an attribute that takes any type as its type and its value. */
+    private static Value withoutType(Value attribute) {
+        return attribute instanceof Entries typed && typed.entries().containsKey("type")
+                ? typed.get("value")
+                : attribute;
+    }
+
     private static Value withoutRandom(Value value) {
         return value instanceof Text(String text)
                 ? Values.text(UUID.matcher(text).replaceAll("(id)"))
                 : OpaqueValues.mapElements(value, Mismatch::withoutRandom);
+    }
+
+    String address() {
+        return place.replaceFirst(" (moved from|\\w+)$", "");
+    }
+
+    boolean isAction() {
+        return place.endsWith(" action");
+    }
+
+    /** Returns whether each tool's string matches its pattern. What a tool does not have counts as empty. */
+    boolean is(String openTofuPattern, String skepPattern) {
+        return matches(openTofu, openTofuPattern) && matches(skep, skepPattern);
+    }
+
+    private static boolean matches(Value value, String pattern) {
+        return value instanceof Text(String text)
+                ? text.matches(pattern)
+                : value.equals(Value.NOTHING) && pattern.isEmpty();
+    }
+
+    boolean isOutput() {
+        return place.startsWith("output.");
     }
 
     @Override

@@ -172,7 +172,7 @@ final class OpenTofu implements Tool {
                 Value key = instance.get("index_key");
                 values.put(
                         block + (key instanceof Nothing ? "" : "[" + ValuePrinter.print(key) + "]") + deposed(instance),
-                        withoutTypes(instance.get("attributes")));
+                        instance.get("attributes"));
             }
         }
         Values.entriesOf(state, "outputs")
@@ -183,16 +183,6 @@ final class OpenTofu implements Tool {
 
     private static String deposed(Entries instance) {
         return instance.get("deposed") instanceof Nothing ? "" : DEPOSED;
-    }
-
-    /** The state holds an attribute that takes any type as its type and its value. */
-    private static Value withoutTypes(Value attributes) {
-        return OpaqueValues.mapElements(
-                attributes,
-                attribute -> attribute instanceof Entries typed
-                                && typed.entries().keySet().equals(Set.of("type", "value"))
-                        ? typed.get("value")
-                        : attribute);
     }
 
     private static String text(Entries object, String name) {

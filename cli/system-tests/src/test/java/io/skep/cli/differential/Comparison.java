@@ -1,0 +1,30 @@
+package io.skep.cli.differential;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All places in which the tools differ at one stage of a step, and what the step was given.
+ *
+ * @param destroys whether OpenTofu plans to destroy something for good
+ */
+record Comparison(
+        Stage stage,
+        List<Mismatch> mismatches,
+        GeneratedConfiguration configuration,
+        Optional<String> target,
+        boolean destroys) {
+    enum Stage {
+        EXIT,
+        PLAN,
+        STATE,
+        FAILED_STATE
+    }
+
+    /** Returns the actions for an address, if they differ. */
+    Optional<Mismatch> action(String address) {
+        return mismatches.stream()
+                .filter(mismatch -> mismatch.address().equals(address) && mismatch.isAction())
+                .findFirst();
+    }
+}
