@@ -105,6 +105,11 @@ final class ModuleArchive {
         }
         for (Map.Entry<Path, String> link : links.entrySet()) {
             Path file = link.getKey();
+            // Where a dangling link leads cannot be told if it climbs out of what may be another link.
+            if (!Files.exists(file)
+                    && link.getValue().replaceFirst("^(\\.\\./)*", "").matches("(.*/)?\\.\\.(/.*)?")) {
+                throw new IOException("its entry " + root.relativize(file) + " may lead out of the module's directory");
+            }
             inside(
                     Files.exists(file)
                             ? file.toRealPath()

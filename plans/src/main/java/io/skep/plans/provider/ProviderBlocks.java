@@ -180,6 +180,11 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
         }
 
         @Override
+        public boolean isSensitive(String output) {
+            return block.part(output).orElseThrow().is(Trait.SENSITIVE);
+        }
+
+        @Override
         public boolean isFromProvider() {
             return true;
         }

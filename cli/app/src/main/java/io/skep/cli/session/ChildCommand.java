@@ -36,9 +36,11 @@ public abstract class ChildCommand implements Callable<Integer> {
         CommandContext context = skep().context();
         LoadedTopology loaded = LoadedTopology.read(
                         skep(), context.components().get(), variables.inputs(skep().directory()))
-                .withValuesOf(() -> BackendConfig.current(skep(), variables.inputs(skep().directory()))
-                        .store()
-                        .load());
+                .withValuesOf(
+                        () -> BackendConfig.current(skep(), variables.inputs(skep().directory()))
+                                .store()
+                                .load(),
+                        context.components().get());
         context.printDiagnostics(loaded.problemsWithoutPlan(), loaded.sources(), false);
         return loaded.topology();
     }

@@ -196,7 +196,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public LoadedTopology readTopology() {
         LoadedTopology loaded = LoadedTopology.read(
                         skep, components, options.variables().inputs(skep.directory()))
-                .withValuesOf(() -> backend().store().salvage().state());
+                .withValuesOf(() -> backend().store().salvage().state(), components);
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
@@ -243,6 +243,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
         LoadedTopology loaded = readTopology();
+        reporter.diagnostics(loaded.leftOutWarning(), Sources.NONE);
         Optional<State> state = loaded.lacksProvider() ? store().load() : Optional.empty();
         return run(
                 state.map(stored -> loaded.withState(

@@ -13,8 +13,8 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.Planner;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.files.TerraformVariableFiles;
@@ -104,29 +104,39 @@ public record LoadedTopology(
     }
 
     /** Returns a copy that is evaluated with the state's values. The state is loaded only if the topology needs any. */
-    public LoadedTopology withValuesOf(Supplier<Optional<State>> state) {
+    public LoadedTopology withValuesOf(Supplier<Optional<State>> state, Components components) {
         return new LoadedTopology(
-                topology.map(found -> found.evaluation().asked()
-                        ? found.evaluatedWith(DeferredValues.ofState(
-                                resolver, state.get().orElseGet(() -> State.empty("", found.name())))::resolveKnown)
-                        : found),
+                topology.map(found -> PlanOperation.withValuesOf(
+                        found,
+                        () -> state.get().orElseGet(() -> State.empty("", found.name())),
+                        components.types(),
+                        resolver)),
                 problems,
                 resolver,
                 reader);
     }
 
-    /** Returns {@link #problems}, and a warning if blocks are left out, for a command that makes no plan. */
-    public List<Diagnostic> problemsWithoutPlan() {
-        List<Address> unresolved = topology.stream()
+    /** Returns the blocks and modules that could not be evaluated. */
+    public List<Address> leftOut() {
+        return topology.stream()
                 .flatMap(found -> found.evaluation().unresolved().stream())
                 .filter(address -> !List.of("local", "output", Kinds.VARIABLE).contains(address.kind()))
                 .toList();
-        Stream<Diagnostic> warning = Stream.of(Diagnostic.warning(
-                "Blocks left out",
-                "These depend on values that only a plan or an apply gives: " + Wording.list(unresolved, 5) + "."));
-        return unresolved.isEmpty()
-                ? problems
-                : Stream.concat(problems.stream(), warning).toList();
+    }
+
+    /** Returns a warning if blocks are left out, for a command that makes no plan. */
+    public List<Diagnostic> leftOutWarning() {
+        return leftOut().isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.warning(
+                        "Blocks left out",
+                        "These depend on values that only a plan or an apply gives: " + Wording.list(leftOut(), 5)
+                                + "."));
+    }
+
+    /** Returns {@link #problems} and the {@link #leftOutWarning}. */
+    public List<Diagnostic> problemsWithoutPlan() {
+        return Stream.concat(problems.stream(), leftOutWarning().stream()).toList();
     }
 
     /** Returns a copy whose resolver computes nothing, so that unknown values stay unknown during planning. */

@@ -48,7 +48,7 @@ public final class StateLocalizer {
         }
         StateLocalizer localizer = new StateLocalizer(skep);
         LoadedTopology.read(skep, skep.context().components().get(), variables)
-                .withValuesOf(() -> state)
+                .withValuesOf(() -> state, skep.context().components().get())
                 .topology()
                 .ifPresent(localizer::usePathsFrom);
         return state.map(localizer::localize);

@@ -122,8 +122,8 @@ final class TestRunExecutor {
      * early.
      */
     private Optional<TestSnapshot> runPhases(TestFile file, List<VariableInput> inputs) throws InterruptedException {
-        LoadedTopology loaded =
-                LoadedTopology.read(skep, sandbox.components(), inputs).withValuesOf(sandbox::state);
+        LoadedTopology loaded = LoadedTopology.read(skep, sandbox.components(), inputs)
+                .withValuesOf(sandbox::state, sandbox.components());
         loadedTopology = Optional.of(loaded);
         reportVariableErrors(loaded);
         topology = loaded.topology()

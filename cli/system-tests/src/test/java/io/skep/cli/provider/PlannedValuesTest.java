@@ -259,6 +259,28 @@ class PlannedValuesTest {
     }
 
     @Test
+    void a_destroy_reads_the_data_source_that_decides_prevent_destroy() throws IOException {
+        String flag = "resource \"fake_object\" \"flag\" {\nname = \"flag\"\nvalue = \"%s\"\n}\n";
+        ProviderProject other = new ProviderProject(
+                project.directory.resolve("other"), Components.real().with(provider));
+        other.write(flag.formatted("false")).apply();
+        project.write("""
+                data "fake_object" "flag" { name = "flag" }
+                resource "fake_object" "db" {
+                  name = "db"
+                  lifecycle { prevent_destroy = data.fake_object.flag.value }
+                }
+                """).apply();
+
+        other.write(flag.formatted("true")).apply();
+        assertThat(project.run(1, "plan", "-destroy")).contains("prevent_destroy");
+        other.run(0, "destroy", "-auto-approve");
+        assertThat(project.run(1, "plan", "-destroy")).contains("prevent_destroy");
+        other.write(flag.formatted("false")).apply();
+        project.run(0, "destroy", "-auto-approve");
+    }
+
+    @Test
     void a_provisioner_is_refused_only_if_it_would_run() throws IOException {
         String topology = """
                 resource "fake_object" "a" {

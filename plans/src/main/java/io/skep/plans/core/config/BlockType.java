@@ -94,6 +94,11 @@ public interface BlockType {
         return Outline.like(output.equals("port") ? Values.number(0) : Values.text(""));
     }
 
+    /** Returns whether an output is sensitive whatever the block sets. */
+    default boolean isSensitive(String output) {
+        return false;
+    }
+
     /** Returns whether a top-level attribute or block names resources by referring to them, so that it needs the references and not their values. */
     default boolean keepsReferences(String name) {
         return false;

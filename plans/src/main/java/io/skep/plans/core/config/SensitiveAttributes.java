@@ -9,6 +9,7 @@ import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -93,7 +94,7 @@ public final class SensitiveAttributes {
 
     /** Reports an error if a value is sensitive, for an attribute that cannot be hidden. */
     public static void reject(EvaluatedBlock block, String path, Value value) {
-        if (OpaqueValues.containsSecret(value)) {
+        if (FutureSecrets.isOrWillBeSecret(value)) {
             block.diagnostics()
                     .add(AttributeConversion.sensitiveNotAllowed(
                             path, block.sourceRanges().getOrDefault(path, block.range())));

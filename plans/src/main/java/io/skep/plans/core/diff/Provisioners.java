@@ -28,6 +28,7 @@ public final class Provisioners {
                                         provisioner.range())
                                 .withHint("Use a hook block, or a host setting such as file or package.")
                                 .with(DiagnosticKind.PROVISIONER)))
+                .distinct()
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.diff;
 
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +22,7 @@ public final class SecretMasking {
      * Returns the observed values with every part that is secret in {@code desired} or {@code stored} marked as secret.
      */
     public static Entries mask(Entries observed, Entries desired, Entries stored) {
-        if (!OpaqueValues.containsSecret(desired) && !OpaqueValues.containsSecret(stored)) {
+        if (!FutureSecrets.isOrWillBeSecret(desired) && !OpaqueValues.containsSecret(stored)) {
             return observed;
         }
         TreeMap<String, Value> masked = new TreeMap<>();
@@ -37,10 +38,11 @@ public final class SecretMasking {
             return observed;
         } else if (observed instanceof Entries entries
                 && !OpaqueValues.isSecret(desired)
+                && !(desired instanceof Value.Later && FutureSecrets.isOrWillBeSecret(desired))
                 && !OpaqueValues.isSecret(stored)) {
             return mask(entries, Differ.asEntries(desired), Differ.asEntries(stored));
         }
-        return OpaqueValues.containsSecret(desired) || OpaqueValues.containsSecret(stored)
+        return FutureSecrets.isOrWillBeSecret(desired) || OpaqueValues.containsSecret(stored)
                 ? asSecret(observed)
                 : observed;
     }

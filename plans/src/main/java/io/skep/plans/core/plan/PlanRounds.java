@@ -12,7 +12,6 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
@@ -70,11 +69,7 @@ final class PlanRounds {
 
     /** Returns the last round. */
     Round run(Topology unplanned, Refresh refresh) throws InterruptedException {
-        Topology topology = unplanned.evaluation().asked()
-                ? unplanned.evaluatedWith(DeferredValues.ofState(
-                        context.resolver(),
-                        MovedResources.of(unplanned, state, context.types()).state())::resolveKnown)
-                : unplanned;
+        Topology topology = PlanOperation.withValuesOf(unplanned, () -> state, context.types(), context.resolver());
         for (int count = 0; count < MAX_ROUNDS; count++) {
             Round round = new Round(topology, refresh.of(topology), new Decisions());
             boolean asks = options.usesTopology() && topology.evaluation().asked();

@@ -13,15 +13,20 @@ import io.skep.plans.text.value.Value;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a plan safe from a topology that could not be evaluated in full. What the state has of the missing blocks is never removed,
  * and only a plan whose {@code -target} stays clear of them is made.
  */
 record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
+
+    /** The blocks on which the creation of another resource depends only if it refers to them. */
+    private static final List<String> WORKLOADS = List.of("service", "stack", "network", "secret", "config", "image");
 
     /** Returns whether a resource that the topology lacks may belong to a block that is left out. */
     boolean mayDeclare(Address address) {
@@ -53,6 +58,18 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                 .distinct()
                 .map(resource -> "-target=" + resource)
                 .toList();
+        Optional<Address> blocked = selected.stream()
+                .filter(address ->
+                        !inputs.options().targets().isEmpty() && mayDependOnMissing(address, changes.get(address)))
+                .findFirst();
+        if (blocked.isPresent() && onlyAwaitsValues()) {
+            NextStep advice = NextStep.manual(
+                    "The change of " + blocked.get()
+                            + " cannot be planned without this block. Give it a value that is known, apply, and then undo that edit.");
+            return evaluation.diagnostics().stream()
+                    .map(diagnostic -> diagnostic.isError() ? diagnostic.with(advice) : diagnostic)
+                    .toList();
+        }
         return evaluation.diagnostics().stream()
                 .map(diagnostic -> awaited(diagnostic).findAny().isEmpty()
                         ? diagnostic
@@ -80,15 +97,9 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
         List<Address> stored = inputs.state().resources().keySet().stream()
                 .filter(address -> inputs.desired(address).isEmpty() && mayDeclare(address))
                 .toList();
-        // The ordering rules would not see a missing service or volume on a node that the plan disrupts.
-        boolean mayDisrupt = stored.stream().anyMatch(address -> !Kinds.isFromProvider(address.kind()))
-                && selected.stream()
-                        .anyMatch(address -> !Kinds.isFromProvider(address.kind())
-                                && !(changes.get(address) instanceof Change.NoOp
-                                        || changes.get(address) instanceof Change.Create));
         return !targets.isEmpty()
                 && onlyAwaitsValues()
-                && !mayDisrupt
+                && selected.stream().noneMatch(address -> mayDependOnMissing(address, changes.get(address)))
                 && Collections.disjoint(selected, stored)
                 && unresolved.stream().noneMatch(block -> block.is("import"))
                 && AddressMatcher.match(
@@ -99,6 +110,21 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                                         .toList(),
                                 new Diagnostics())
                         .isEmpty();
+    }
+
+    /**
+     * skep's own blocks shape each other without any reference: a hook runs around a drain, {@code tls} configures every engine, and the
+     * ordering rules look at all services and volumes.
+     */
+    private boolean mayDependOnMissing(Address address, @Nullable Change change) {
+        return !Kinds.isFromProvider(address.kind())
+                && !(change instanceof Change.NoOp)
+                && evaluation.unresolved().stream()
+                        .filter(UnresolvedBlocks::declaresOwnKinds)
+                        .anyMatch(block -> !(change instanceof Change.Create)
+                                || block.isModule()
+                                || block.is("hook")
+                                || !(address.is(Kinds.HOST) || WORKLOADS.contains(block.kind())));
     }
 
     /** Returns the stored outputs that the evaluation has left out, which a partial plan keeps. */

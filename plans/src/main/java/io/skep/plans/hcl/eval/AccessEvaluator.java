@@ -64,9 +64,6 @@ final class AccessEvaluator {
         Value source = evaluateSource(access.source(), scope, new Text(access.name()));
         if (source instanceof Entries entries && entries.entries().containsKey(access.name())) {
             return entries.get(access.name());
-
-        } else if (hasSensitiveParts(source)) {
-            return sensitivePart(access, scope, (Later) source, new Text(access.name()));
         }
 
         shapeOf(source).ifPresent(shape -> readAttribute(shape, access, scope));
@@ -83,10 +80,6 @@ final class AccessEvaluator {
     Value evaluateIndex(GetIndex access, Scope scope) {
         Value key = evaluator.evaluateOrThrow(access.key(), scope);
         Value source = evaluateSource(access.source(), scope, key);
-
-        if (hasSensitiveParts(source) && Conversions.toText(key).isPresent()) {
-            return sensitivePart(access, scope, (Later) source, key);
-        }
 
         if (!OpaqueValues.isUnknown(key) && !OpaqueValues.isSecret(key)) {
             shapeOf(source)
@@ -106,25 +99,6 @@ final class AccessEvaluator {
                 OperandDepth.SHALLOW,
                 outlineOf(source, key),
                 operands -> element(operands.get(0), operands.get(1)));
-    }
-
-    private boolean hasSensitiveParts(Value source) {
-        return evaluator.isReevaluating()
-                && source instanceof Later later
-                && !(later.outline().sensitiveParts() instanceof Nothing);
-    }
-
-    /** One new element of a sensitive collection must not make the others unknown, which would replace what uses them. */
-    private Value sensitivePart(Expression access, Scope scope, Later source, Value key) {
-        Value part;
-        try {
-            part = element(source.outline().sensitiveParts(), key);
-        } catch (OperandException _) {
-            part = OpaqueValues.UNKNOWN; // The error is reported without its details once the value is known.
-        }
-        return OpaqueValues.containsUnknown(part)
-                ? strict.defer(access, scope, List.of(source), Outline.ofSensitive(part))
-                : strict.wrapSensitive(access, scope, part);
     }
 
     /** Reading from the shape of an unknown value fails now if reading from the value is certain to fail later. */

@@ -13,6 +13,7 @@ import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.eval.function.ResultTypes;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
@@ -125,6 +126,11 @@ final class CallEvaluator {
     private Value callWithUnknown(FunctionCall call, Function function, List<Value> arguments, Scope scope) {
         String name = function.name();
         OperandDepth depth = depthOf(function, arguments);
+        if (arguments.stream().anyMatch(strict::hasSensitiveParts)
+                && !function.looksDeep(
+                        arguments.stream().map(strict::partsOrWhole).toList())) {
+            return strict.apply(call, call.arguments(), scope, arguments, OperandDepth.SHALLOW, function::call);
+        }
         List<Value> inspected = function.inspected(arguments);
         if (depth == OperandDepth.SHALLOW
                 && inspected.size() < arguments.size()
@@ -200,13 +206,14 @@ final class CallEvaluator {
         int last = call.arguments().size() - 1;
         for (int index = 0; index <= last; index++) {
             try {
-                Value value = evaluator.evaluateOrThrow(call.arguments().get(index), scope);
-                boolean mayStillFail = index < last && OpaqueValues.containsUnknown(value);
+                List<Value> parts = strict.evaluateWithDeferred(call.arguments().get(index), scope);
+                Value value = parts.getFirst();
+                boolean mayStillFail = index < last && parts.stream().anyMatch(OpaqueValues::containsUnknown);
                 return mayStillFail
                         ? strict.defer(
                                 call,
                                 scope,
-                                List.of(value),
+                                parts,
                                 outlineOfTry(value, call.arguments().subList(index + 1, last + 1), scope))
                         : value;
             } catch (EvaluationFailure failure) {
@@ -238,9 +245,9 @@ final class CallEvaluator {
     private Value evaluateCan(FunctionCall call, Scope scope) {
         requireArgumentCount(call, 1);
         try {
-            Value value = evaluator.evaluateOrThrow(call.arguments().getFirst(), scope);
-            return OpaqueValues.containsUnknown(value)
-                    ? strict.defer(call, scope, List.of(value), ResultTypes.of("can"))
+            List<Value> parts = strict.evaluateWithDeferred(call.arguments().getFirst(), scope);
+            return parts.stream().anyMatch(OpaqueValues::containsUnknown)
+                    ? strict.defer(call, scope, parts, ResultTypes.of("can"))
                     : new Bool(true);
         } catch (EvaluationFailure _) {
             // can() returns false if its argument fails to evaluate.
@@ -308,7 +315,7 @@ final class CallEvaluator {
     private Value sensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
         if (OpaqueValues.containsUnknown(value)) {
-            return strict.defer(call, scope, List.of(value), Outline.ofSensitive(value));
+            return FutureSecrets.mark(strict.defer(call, scope, List.of(value), Outline.ofSensitive(value)));
         }
         if (value instanceof Secret) {
             return value;

@@ -80,7 +80,7 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForTuple(ForTuple loop, Scope scope) {
-        Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
@@ -101,7 +101,7 @@ final class CollectionEvaluator {
     }
 
     Value evaluateForObject(ForObject loop, Scope scope) {
-        Value collection = evaluator.evaluateOrThrow(loop.collection(), scope);
+        Value collection = strict.iterable(evaluator.evaluateOrThrow(loop.collection(), scope));
         if (OpaqueValues.isUnknown(collection)) {
             return strict.defer(loop, scope, List.of(collection));
         }
@@ -134,7 +134,7 @@ final class CollectionEvaluator {
     }
 
     Value evaluateSplat(Expression node, Expression sourceExpression, Expression itemExpression, Scope scope) {
-        Value source = evaluator.evaluateOrThrow(sourceExpression, scope);
+        Value source = strict.iterable(evaluator.evaluateOrThrow(sourceExpression, scope));
         if (OpaqueValues.isUnknown(source) && !isSingle(Outline.of(source))) {
             return strict.defer(node, scope, List.of(source), splatOutline(Outline.of(source), itemExpression, scope));
         }
@@ -177,7 +177,7 @@ final class CollectionEvaluator {
             Expression node, Scope scope, Value result, boolean isUnknown, boolean isSensitive, List<Value> parts) {
         chargeBudget(result, node);
         if (isUnknown || (isSensitive && OpaqueValues.containsUnknown(result))) {
-            return strict.defer(node, scope, parts);
+            return strict.defer(node, scope, parts, isUnknown ? Outline.NONE : Outline.ofSensitive(result));
         }
         return isSensitive ? strict.wrapSensitive(node, scope, result) : result;
     }

@@ -12,6 +12,7 @@ import io.skep.plans.hcl.syntax.Expression.Unary;
 import io.skep.plans.hcl.syntax.UnaryOperator;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Unification;
@@ -103,7 +104,10 @@ final class OperatorEvaluator {
                 ? evaluator.evaluateIfNeeded(binary.right(), scope)
                 : evaluator.evaluateOrThrow(binary.right(), scope);
         // Before the plan is asked, the left side may still turn out to be sensitive or invalid.
-        if (evaluator.isReevaluating() && OpaqueValues.isUnknown(left) && right.equals(new Bool(shortCircuitValue))) {
+        if (evaluator.isReevaluating()
+                && OpaqueValues.isUnknown(left)
+                && !FutureSecrets.isOrWillBeSecret(left)
+                && right.equals(new Bool(shortCircuitValue))) {
             return right;
         }
         return strict.apply(

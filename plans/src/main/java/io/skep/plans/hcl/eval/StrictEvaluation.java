@@ -3,12 +3,15 @@ package io.skep.plans.hcl.eval;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Secret;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +25,9 @@ import java.util.function.Supplier;
 final class StrictEvaluation {
 
     private final Evaluator evaluator;
+    private final List<Watch> watched = new ArrayList<>();
+
+    private record Watch(SourceRange range, List<Value> deferred) {}
 
     StrictEvaluation(Evaluator evaluator) {
         this.evaluator = evaluator;
@@ -62,6 +68,9 @@ final class StrictEvaluation {
             OperandDepth depth,
             Outline result,
             Function<List<Value>, Value> operation) {
+        if (depth == OperandDepth.SHALLOW && operands.stream().anyMatch(this::hasSensitiveParts)) {
+            return applyToParts(node, scope, operands, operation);
+        }
         boolean isSensitive = operands.stream()
                 .anyMatch(value ->
                         depth == OperandDepth.DEEP ? OpaqueValues.containsSecret(value) : value instanceof Secret);
@@ -88,14 +97,74 @@ final class StrictEvaluation {
     }
 
     Later defer(Expression node, Scope scope, List<Value> operands, Outline outline) {
-        return new Later(
+        Later later = new Later(
                 Captures.captureSource(evaluator, node, scope),
                 OpaqueValues.origins(operands),
                 evaluator.isReevaluating() ? outline.asPlanned() : outline);
+        watched.stream()
+                .filter(watch -> watch.range().contains(node.range()))
+                .forEach(watch -> watch.deferred().add(later));
+        return later;
+    }
+
+    /**
+     * Returns the value of an expression, followed by the parts of it that were deferred. One of those may still fail, even if the
+     * value does not need it. Once the plan has been asked, only the value counts, as in Terraform.
+     */
+    List<Value> evaluateWithDeferred(Expression expression, Scope scope) {
+        List<Value> parts = new ArrayList<>();
+        watched.add(new Watch(expression.range(), evaluator.isReevaluating() ? new ArrayList<>() : parts));
+        try {
+            parts.addFirst(evaluator.evaluateOrThrow(expression, scope));
+            return parts;
+        } finally {
+            watched.removeLast();
+        }
+    }
+
+    /** Returns whether a value is a sensitive collection that is unknown only because some of its elements are. */
+    boolean hasSensitiveParts(Value value) {
+        return evaluator.isReevaluating()
+                && value instanceof Later later
+                && !(later.outline().sensitiveParts() instanceof Value.Nothing);
+    }
+
+    Value partsOrWhole(Value value) {
+        return hasSensitiveParts(value) ? ((Later) value).outline().sensitiveParts() : value;
+    }
+
+    /** Returns a collection in the form in which a loop can go over its known elements. */
+    Value iterable(Value collection) {
+        return hasSensitiveParts(collection)
+                ? new Secret(partsOrWhole(collection), ((Later) collection).source())
+                : collection;
+    }
+
+    /** One new element of a sensitive collection must not make the others unknown, which would replace what uses them. */
+    private Value applyToParts(
+            Expression node, Scope scope, List<Value> operands, Function<List<Value>, Value> operation) {
+        List<Value> parts =
+                operands.stream().map(this::partsOrWhole).map(Values::revealed).toList();
+        Value result;
+        try {
+            result = parts.stream().anyMatch(OpaqueValues::isUnknown) ? OpaqueValues.UNKNOWN : operation.apply(parts);
+        } catch (OperandException _) {
+            result = OpaqueValues.UNKNOWN; // The error is reported without its details once the value is known.
+        }
+        return OpaqueValues.containsUnknown(result)
+                ? defer(node, scope, operands, Outline.ofSensitive(result))
+                : wrapSensitive(node, scope, result);
     }
 
     /** Returns a result in which each {@link OpaqueValues#UNKNOWN} is that part of the deferred expression. */
     Value deferParts(Expression node, Scope scope, List<Value> operands, Value result) {
+        if (!evaluator.isReevaluating()
+                && OpaqueValues.leaves(result)
+                                .filter(OpaqueValues.UNKNOWN::equals)
+                                .count()
+                        > OpaqueValues.MAX_PARTS) {
+            return defer(node, scope, operands, Outline.ofResult(Value.NOTHING));
+        }
         return OpaqueValues.withPartsOf(() -> defer(node, scope, operands), result);
     }
 

@@ -39,9 +39,15 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
     /** Returns every attribute, with null for those that are not set. */
     public Entries of(Value object) {
         boolean derived = specs.stream().anyMatch(spec -> givesSecret(schema, spec));
+        // A move from another type may have put a secret into any attribute.
+        boolean moved = specs.stream()
+                .flatMap(spec -> spec.entries().entrySet().stream())
+                .anyMatch(given -> !schema.attributes().containsKey(given.getKey())
+                        && OpaqueValues.containsSecret(given.getValue()));
         TreeMap<String, Value> view = new TreeMap<>();
         schema.attributes().forEach((name, attribute) -> {
-            boolean hidden = specs.stream().anyMatch(spec -> OpaqueValues.containsSecret(spec.get(name)))
+            boolean hidden = moved
+                    || specs.stream().anyMatch(spec -> OpaqueValues.containsSecret(spec.get(name)))
                     || (derived
                             && attribute.is(Trait.COMPUTED)
                             && specs.getFirst().get(name) instanceof Nothing);

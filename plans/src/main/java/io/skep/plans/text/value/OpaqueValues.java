@@ -25,6 +25,9 @@ public final class OpaqueValues {
     /** An unknown part of an output that is otherwise known. No expression computes it. */
     public static final Later UNKNOWN = new Later(new Value.Source("skep::unknown()", Entries.NONE), new TreeSet<>());
 
+    /** Before the plan is asked, a result with more unknown parts is deferred as a whole, because each part captures all of it. */
+    public static final int MAX_PARTS = 4;
+
     private OpaqueValues() {}
 
     /**

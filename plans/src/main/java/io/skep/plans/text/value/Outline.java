@@ -29,6 +29,16 @@ public record Outline(Value example, boolean notNull, boolean planned, Value sen
         this(example, notNull, planned, Value.NOTHING);
     }
 
+    /** Leaves out the parts, which may be secret. */
+    @Override
+    public String toString() {
+        return "like " + example;
+    }
+
+    public Outline withSensitiveParts(Value parts) {
+        return new Outline(example, notNull, planned, parts);
+    }
+
     /** Returns the outline of a sensitive value that has unknown parts. */
     public static Outline ofSensitive(Value partial) {
         return partial instanceof Later later ? later.outline() : new Outline(Value.NOTHING, true, false, partial);

@@ -50,9 +50,22 @@ public final class Unification {
         // What is not certain stands for a string, the only type to which anything is converted.
         List<Value> least = unifyExamples(values, _ -> Value.NOTHING);
         List<Value> most = unifyExamples(values, outline -> outline.planned() ? Value.NOTHING : ANY_TEXT);
+        List<Value> fromNumbers = unifyExamples(values, _ -> Numeric.of(0));
+        boolean open = values.stream()
+                        .flatMap(OpaqueValues::leaves)
+                        .filter(Unification::mayGetType)
+                        .count()
+                > 1;
         return Optional.of(IntStream.range(0, values.size())
-                .mapToObj(index -> converted(values.get(index), least.get(index), most.get(index)))
+                .mapToObj(index ->
+                        converted(values.get(index), least.get(index), most.get(index), fromNumbers.get(index), open))
                 .toList());
+    }
+
+    private static boolean mayGetType(Value value) {
+        return value instanceof Value.Later later
+                && !later.outline().hasType()
+                && !later.outline().planned();
     }
 
     /** A mismatch is left to be reported once the values are known. */
@@ -71,27 +84,56 @@ public final class Unification {
         return OpaqueValues.mapElements(value, part -> example(part, untyped));
     }
 
-    /** Returns a value with {@link OpaqueValues#UNKNOWN} for each part whose conversion has to wait. */
-    private static Value converted(Value value, Value least, Value most) {
-        if (value instanceof Value.Later(var _, var _, Outline outline)) {
-            return outline.hasType() && example(value, _ -> Value.NOTHING).equals(most)
+    /**
+     * Returns a value with {@link OpaqueValues#UNKNOWN} for each part whose conversion has to wait for the type of another.
+     *
+     * @param fromNumber what it becomes if every value of uncertain type is a number
+     * @param open whether several values may still get a type
+     */
+    private static Value converted(Value value, Value least, Value most, Value fromNumber, boolean open) {
+        if (value instanceof Value.Later later) {
+            Outline outline = later.outline();
+            Value own = example(value, _ -> Value.NOTHING);
+            if (outline.hasType() ? !own.equals(least) : fromNumber instanceof Text) {
+                return convertedLike(later, withoutTexts(outline.hasType() ? least : fromNumber));
+            }
+            return (outline.hasType() ? own.equals(most) : !(open && mayGetType(value)))
                     ? value
-                    : OpaqueValues.UNKNOWN.with(new Outline(withoutTexts(least), outline.notNull(), outline.planned()));
-        } else if (value instanceof Items(var items) && least instanceof Items low && most instanceof Items high) {
+                    : OpaqueValues.UNKNOWN.with(new Outline(Value.NOTHING, outline.notNull(), outline.planned()));
+        } else if (value instanceof Items(var items)) {
             return new Items(IntStream.range(0, items.size())
                     .mapToObj(index -> converted(
-                            items.get(index),
-                            low.items().get(index),
-                            high.items().get(index)))
+                            items.get(index), item(least, index), item(most, index), item(fromNumber, index), open))
                     .toList());
-        } else if (value instanceof Entries(var entries)
-                && least instanceof Entries low
-                && most instanceof Entries high) {
+        } else if (value instanceof Entries(var entries)) {
             TreeMap<String, Value> parts = new TreeMap<>(entries);
-            parts.replaceAll((key, part) -> converted(part, low.get(key), high.get(key)));
+            parts.replaceAll((key, part) -> converted(
+                    part,
+                    ((Entries) least).get(key),
+                    ((Entries) most).get(key),
+                    ((Entries) fromNumber).get(key),
+                    open));
             return new Entries(parts);
         }
         return least.equals(most) || least instanceof Text ? least : OpaqueValues.UNKNOWN;
+    }
+
+    private static Value item(Value list, int index) {
+        return ((Items) list).items().get(index);
+    }
+
+    /** The result captures nothing but the value, so that a long list of such values stays small. */
+    private static Value convertedLike(Value.Later value, Value example) {
+        Outline outline =
+                new Outline(example, value.outline().notNull(), value.outline().planned());
+        return value.origins().isEmpty()
+                ? outline.unknown()
+                : new Value.Later(
+                        new Value.Source(
+                                "true ? value : like",
+                                Entries.NONE.with("value", value).with("like", example)),
+                        value.origins(),
+                        outline);
     }
 
     private static Value withoutTexts(Value example) {

@@ -11,6 +11,7 @@ import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -134,7 +135,11 @@ class EveryFunctionTest {
         }
         assertThat(OpaqueValues.containsUnknown(result)).isTrue();
         assertThat(OpaqueValues.origins(List.of(result))).containsExactlyElementsOf(unknown.origins());
-        if (result instanceof Later(Source source, var _, var _)
+        Value unmarked =
+                result instanceof Later later && later.source().expression().equals(FutureSecrets.MARKED)
+                        ? later.source().captured().get("value")
+                        : result;
+        if (unmarked instanceof Later(Source source, var _, var _)
                 && !source.expression().equals("host.a.address")) {
             TreeMap<String, Value> known = new TreeMap<>(source.captured().entries());
             known.replaceAll((_, value) -> value.equals(unknown) ? plainValue : value);

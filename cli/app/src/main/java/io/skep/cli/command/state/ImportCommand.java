@@ -56,9 +56,8 @@ public final class ImportCommand extends TopologyCommand {
                 .load()
                 .flatMap((State state) -> state.resource(target))
                 .isPresent()) {
-            throw new UserError(
-                    target
-                            + " is already in the state. To import it again, first remove it from the state with a removed block.");
+            throw new UserError(target + " is already in the state. To import it again, first run `skep state rm "
+                    + io.skep.plans.remote.Command.quote(target.toString()) + "`.");
         }
         return session.withTopology((topology, loaded) -> importResource(target, session, topology, loaded));
     }

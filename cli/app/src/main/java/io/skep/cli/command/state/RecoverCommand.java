@@ -14,6 +14,7 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.SalvageResult;
+import io.skep.plans.hcl.diagnostic.Sources;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class RecoverCommand extends TopologyCommand {
 
     private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
+        session.reporter().diagnostics(loaded.leftOutWarning(), Sources.NONE);
         BackendStateStore store = session.backend().store();
         try (StateLock _ = options.planning().lock().acquire(store, "recover")) {
             SalvageResult salvaged = generation == null ? store.salvage() : loadGeneration(store, generation);

@@ -6,6 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.SchemaDecoder.DecodedBody;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;
@@ -44,7 +45,8 @@ record BlockInstance(
         TreeMap<String, Value> value = new TreeMap<>(
                 type.isFromProvider() ? Map.of() : decoded.values().entries());
         for (String output : type.outputs(decoded.values())) {
-            value.put(output, Later.of(new Origin(address.toString(), output), type.outline(output)));
+            Later reference = Later.of(new Origin(address.toString(), output), type.outline(output));
+            value.put(output, type.isSensitive(output) ? FutureSecrets.mark(reference) : reference);
         }
         value.putAll(type.knownOutputs(address, decoded.values()).entries());
         if (!type.isFromProvider()) {

@@ -169,7 +169,7 @@ final class BlockInstances {
     /** Returns the block's provisioners. */
     List<Directives.Provisioner> provisioners() {
         return block.body().blocks("provisioner").stream()
-                .filter(_ -> type.isFromProvider())
+                .filter(_ -> Kinds.isProviderResource(type.kind()))
                 .map(provisioner -> new Directives.Provisioner(
                         blockAddress(),
                         provisioner

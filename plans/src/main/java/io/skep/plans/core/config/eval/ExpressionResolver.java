@@ -14,6 +14,7 @@ import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
@@ -175,6 +176,7 @@ public final class ExpressionResolver {
                         case TypeConversion.CONVERSION ->
                             convert((Entries) OpaqueValues.reveal(captured), true, diagnostics)
                                     .map(value -> new Secret(value, source));
+                        case FutureSecrets.MARKED -> Optional.of(FutureSecrets.mark(captured.get("value")));
                         case TypeConversion.LATE_CONVERSION -> convert(captured, false, diagnostics);
                         default -> evaluator.evaluate(expression, Scope.ofValues(captured.entries()), diagnostics);
                     })

@@ -2,6 +2,7 @@ package io.skep.plans.core.config.eval;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.blocks.AddressReader;
 import io.skep.plans.core.config.blocks.Declarations;
@@ -45,6 +46,7 @@ final class ModuleEvaluation {
             List<BlockType> types,
             ModuleDirectories directories,
             Optional<ProviderCatalog> catalog,
+            List<Directives.Provisioner> provisioners,
             EvaluationState evaluation) {}
 
     private final SharedContext shared;
@@ -122,6 +124,7 @@ final class ModuleEvaluation {
                 shared.types(),
                 shared.directories(),
                 Optional.empty(),
+                shared.provisioners(),
                 evaluation.quiet());
         return new ModuleEvaluation(quiet, childLocation, childDeclarations, variableValues, Optional.empty());
     }
@@ -145,6 +148,11 @@ final class ModuleEvaluation {
                                         : List.of(),
                                 formerInstances(block.block(), block.blockAddress()),
                                 evaluation))));
+        // Like prevent_destroy, a provisioner also concerns the instances of a module that there no longer are.
+        blocks.values()
+                .forEach(blocksByName -> blocksByName
+                        .values()
+                        .forEach(block -> shared.provisioners().addAll(block.provisioners())));
         modules.values().forEach(calls -> declared.addAll(calls.declaredBlocks(withInstances)));
         return declared;
     }

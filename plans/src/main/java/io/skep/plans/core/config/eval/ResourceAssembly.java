@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -16,11 +17,12 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,7 @@ final class ResourceAssembly {
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
     private final SortedMap<Address, Address> generators = new TreeMap<>();
-    private final List<Directives.Provisioner> provisioners = new ArrayList<>();
+
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
@@ -60,7 +62,7 @@ final class ResourceAssembly {
 
     /** Adds the resources of a block, unless the block has errors. */
     void add(BlockInstances block) {
-        provisioners.addAll(block.provisioners());
+
         evaluation
                 .attempt(block.blockAddress(), block::find)
                 .ifPresentOrElse(
@@ -112,7 +114,7 @@ final class ResourceAssembly {
     }
 
     /** Returns the collected directives, including the lifecycles of the resources. */
-    Directives directives(List<DeclaredBlock> blocks) {
+    Directives directives(List<DeclaredBlock> blocks, List<Directives.Provisioner> provisioners) {
         return collector.toDirectives(lifecycles, blocks, generators, provisioners);
     }
 
@@ -173,7 +175,8 @@ final class ResourceAssembly {
         TreeSet<Address> substituted = new TreeSet<>();
         resource.dependencies().forEach(dependency -> resolveDependency(dependency, dependencies, substituted));
         dependencies.remove(resource.address());
-        dependencies.removeIf(dependency -> dependency.is(Kinds.VARIABLE));
+        dependencies.removeIf(dependency ->
+                dependency.is(Kinds.VARIABLE) && !evaluation.unresolved().contains(dependency));
         substituted.stream()
                 .filter(address -> address.is(Kinds.VARIABLE))
                 .forEach(variable -> lifecycles.merge(
@@ -202,17 +205,55 @@ final class ResourceAssembly {
                                 .isPresent());
     }
 
+    /** Reports what a block awaits if it refuses only values that the plan does not know either. */
+    private void awaitIfUnknown(EvaluatedBlock block) {
+        List<Diagnostic> errors =
+                block.diagnostics().list().stream().filter(Diagnostic::isError).toList();
+        List<List<String>> awaited = errors.stream()
+                .map(error -> OpaqueValues.origins(block.sourceRanges().entrySet().stream()
+                                .filter(attribute -> error.subject()
+                                        .filter(attribute.getValue()::contains)
+                                        .isPresent())
+                                .map(attribute ->
+                                        block.body().get(attribute.getKey().split("[.\\[]", 2)[0]))
+                                .toList())
+                        .stream()
+                        .map(Value.Origin::resource)
+                        .distinct()
+                        .toList())
+                .toList();
+        if (!errors.isEmpty() && awaited.stream().noneMatch(List::isEmpty)) {
+            for (int index = 0; index < errors.size(); index++) {
+                evaluation.report(errors.get(index).with(new EvaluationStatus.Awaits(awaited.get(index))));
+            }
+            throw new Unresolved();
+        }
+    }
+
     private Entries planned(BlockType type, EvaluatedBlock block) {
         TreeMap<String, Value> values = new TreeMap<>(block.body().entries());
         try {
             values.replaceAll((name, value) -> type.keepsReferences(name)
                     ? value
-                    : evaluation.planned(value, block.sourceRanges().getOrDefault(name, block.range())));
+                    : planned(type, name, value, block.sourceRanges().getOrDefault(name, block.range())));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             throw new Unresolved();
         }
         return Entries.NONE.updatedWith(new Entries(values));
+    }
+
+    /** An unknown value may turn out to be a reference to a block, which only its conversion makes a name. */
+    private Value planned(BlockType type, String name, Value value, SourceRange range) {
+        Value known = evaluation.planned(value, range);
+        Diagnostics problems = new Diagnostics();
+        return type.schema()
+                .attribute(name)
+                .filter(_ -> value instanceof Value.Later
+                        && !(known instanceof Value.Nothing || known instanceof Value.Later))
+                .map(attribute -> AttributeConversion.convert(known, attribute.type(), name, range, problems)
+                        .orElseThrow(() -> new EvaluationFailure(problems.list())))
+                .orElse(known);
     }
 
     private void add(BlockInstances block, BlockInstance instance) {
@@ -229,6 +270,7 @@ final class ResourceAssembly {
         if (!block.type().isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
             evaluated = evaluated.withBody(planned(block.type(), evaluated)).withDiagnostics(new Diagnostics());
             produced = SensitiveAttributes.resources(block.type(), evaluated);
+            awaitIfUnknown(evaluated);
         }
         Diagnostics diagnostics = evaluated.diagnostics();
         if (diagnostics.hasErrors()) {

@@ -25,6 +25,7 @@ import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public final class TopologyEvaluation {
     private final Declarations declarations;
     private final ModuleDirectories moduleDirectories;
     private final Diagnostics diagnostics;
+    private final List<Directives.Provisioner> provisioners = new ArrayList<>();
     private final PlannedValues planned;
     private final Evaluator evaluator;
     private final EvaluationState evaluation;
@@ -72,7 +74,8 @@ public final class TopologyEvaluation {
                 functions.with(new ModuleFunctions(declarations, moduleDirectories, catalog, diagnostics)));
         this.evaluation = new EvaluationState(evaluator, diagnostics, planned);
         this.root = new ModuleEvaluation(
-                new ModuleEvaluation.SharedContext(directory, workspace, types, moduleDirectories, catalog, evaluation),
+                new ModuleEvaluation.SharedContext(
+                        directory, workspace, types, moduleDirectories, catalog, provisioners, evaluation),
                 ModuleLocation.ROOT,
                 declarations,
                 variableValues,
@@ -92,9 +95,11 @@ public final class TopologyEvaluation {
                 .attempt(Address.of("skep", "block"), () -> skepBlock.expiry(root.scope()))
                 .ifPresent(expiry -> resources.put(expiry.address(), expiry));
 
-        Directives directives = assembly.directives(root.declaredBlocks(true).stream()
-                .sorted(DeclaredBlock.BY_PRECEDENCE)
-                .toList());
+        Directives directives = assembly.directives(
+                root.declaredBlocks(true).stream()
+                        .sorted(DeclaredBlock.BY_PRECEDENCE)
+                        .toList(),
+                provisioners);
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())

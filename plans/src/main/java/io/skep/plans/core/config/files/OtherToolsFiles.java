@@ -43,8 +43,27 @@ final class OtherToolsFiles {
             new Tool("atlas"),
             new Tool("waypoint"));
 
+    /** A topology may well have a file of such a name, with a mistake in it. */
+    private static final Pattern COMMON_NAMES = Pattern.compile("(root|backend|atlas|waypoint)\\.hcl");
+
+    private static final Set<String> FOREIGN_BLOCKS = Set.of(
+            "remote_state",
+            "generate",
+            "include",
+            "dependency",
+            "workspaces",
+            "assume_role",
+            "env",
+            "schema",
+            "table",
+            "lint",
+            "app",
+            "runner");
+
     private static final Set<String> COMMON_BLOCKS =
             Set.of("variable", "locals", "data", "provider", "terraform", "import");
+
+    private static final Pattern LABELED_BLOCK = Pattern.compile("(?m)^(\\w+) +\"");
 
     private final BlockShapes shapes;
 
@@ -64,7 +83,11 @@ final class OtherToolsFiles {
         for (Tool tool : TOOLS) {
             List<Path> others = own.stream()
                     .filter(named(tool.names()))
-                    .filter(file -> !hasOwnBlock(file, tool.sharedBlocks()))
+                    .filter(file -> !hasOwnBlock(file, tool.sharedBlocks())
+                            && (!COMMON_NAMES
+                                            .matcher(String.valueOf(file.getFileName()))
+                                            .matches()
+                                    || isCertainlyForeign(file)))
                     .toList();
             // Earlier releases read these too, so a topology that worked may use their variables.
             if (!others.stream().allMatch(this::couldBeTopology)) {
@@ -83,15 +106,23 @@ final class OtherToolsFiles {
 
     /** A file that cannot be read counts as skep's, so that reading it reports why. */
     private boolean hasOwnBlock(Path file, Set<String> sharedBlocks) {
-        return parse(file)
+        return parse(file, false)
                 .map(body -> body.blocks().stream()
                         .filter(block -> !COMMON_BLOCKS.contains(block.type()) && !sharedBlocks.contains(block.type()))
                         .anyMatch(this::isKnown))
                 .orElse(true);
     }
 
+    private boolean isCertainlyForeign(Path file) {
+        return parse(file, true)
+                .filter(body -> !body.attributes().isEmpty()
+                        || body.blocks().stream().anyMatch(block -> FOREIGN_BLOCKS.contains(block.type()))
+                        || body.blocks().stream().allMatch(block -> COMMON_BLOCKS.contains(block.type())))
+                .isPresent();
+    }
+
     private boolean couldBeTopology(Path file) {
-        return parse(file)
+        return parse(file, false)
                 .filter(body -> body.attributes().isEmpty()
                         && !body.blocks().isEmpty()
                         && body.blocks().stream().allMatch(this::isKnown))
@@ -107,11 +138,22 @@ final class OtherToolsFiles {
                         .isPresent();
     }
 
-    private static Optional<Body> parse(Path file) {
+    /** Returns empty for a file that cannot be read. So it does for a syntax error, if that must not hide a block. */
+    private Optional<Body> parse(Path file, boolean strictly) {
         try {
-            return Optional.of(
-                    HclSyntax.parseHcl(new SourceFile(file.toString(), UserFiles.readText(file)), new Diagnostics())
-                            .body());
+            String text = UserFiles.readText(file);
+            Diagnostics diagnostics = new Diagnostics();
+            Body body = HclSyntax.parseHcl(new SourceFile(file.toString(), text), diagnostics)
+                    .body();
+            boolean mayHideOwnBlock = diagnostics.hasErrors()
+                    && (strictly
+                            || LABELED_BLOCK
+                                    .matcher(text)
+                                    .results()
+                                    .map(match -> match.group(1))
+                                    .anyMatch(type -> !COMMON_BLOCKS.contains(type)
+                                            && shapes.shape(type).isPresent()));
+            return mayHideOwnBlock ? Optional.empty() : Optional.of(body);
         } catch (IOException _) {
             return Optional.empty();
         }

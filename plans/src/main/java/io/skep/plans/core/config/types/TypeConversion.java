@@ -116,11 +116,21 @@ public final class TypeConversion {
                             .with(new Outline(
                                     hasDefault && !given.notNull() ? example(type) : example(type, given),
                                     given.notNull() || hasDefault,
-                                    given.planned()));
+                                    given.planned(),
+                                    convertedParts(given.sensitiveParts(), type, path)));
         }
         return Values.revealed(value) instanceof Nothing && !(fallback instanceof Nothing)
                 ? fallback
                 : convertValue(value, type, path);
+    }
+
+    private Value convertedParts(Value parts, TypeConstraint type, String path) {
+        try {
+            Value converted = convert(parts, type, path, range, true);
+            return OpaqueValues.isUnknown(converted) ? Value.NOTHING : converted;
+        } catch (EvaluationFailure _) {
+            return Value.NOTHING; // It fails again once the whole value is known.
+        }
     }
 
     private static Later deferred(Value value, TypeConstraint type, Value fallback, String path) {
@@ -185,6 +195,15 @@ public final class TypeConversion {
             case TypeConstraint.TupleOf(List<TypeConstraint> elements) -> convertTuple(value, elements, type, path);
             case TypeConstraint.ObjectOf object -> convertObject(value, object, path);
         };
+        if (converted instanceof Items || converted instanceof Entries) {
+            // Each part would capture all the others.
+            converted = OpaqueValues.leaves(converted)
+                                    .filter(OpaqueValues.UNKNOWN::equals)
+                                    .count()
+                            > OpaqueValues.MAX_PARTS
+                    ? OpaqueValues.UNKNOWN
+                    : converted;
+        }
         return OpaqueValues.origins(List.of(value)).isEmpty()
                 ? converted
                 : OpaqueValues.withPartsOf(() -> deferred(value, type, Value.NOTHING, path), converted);
@@ -248,8 +267,13 @@ public final class TypeConversion {
         // An unknown member may equal another, and decides their order.
         if (items.stream()
                 .anyMatch(item -> item instanceof Later later
-                        && !later.origins().isEmpty()
-                        && (items.size() > 1 || !later.outline().planned()))) {
+                        ? !later.origins().isEmpty()
+                                && (items.size() > 1 || !later.outline().planned())
+                        : !OpaqueValues.origins(List.of(item)).isEmpty()
+                                && items.stream()
+                                                .filter(other -> !Outline.differ(item, other))
+                                                .count()
+                                        > 1)) {
             return OpaqueValues.UNKNOWN.with(Outline.ofResult(example(type)));
         }
         if (!items.stream().allMatch(Text.class::isInstance)) {

@@ -10,6 +10,7 @@ import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.ValuePrinter;
@@ -277,7 +278,11 @@ final class FormatString {
                 row.add(lists.get(index).isPresent() ? lists.get(index).get().get(rowIndex) : values.get(index));
             }
             if (row.stream().anyMatch(OpaqueValues::containsUnknown)) {
-                texts.add(OpaqueValues.UNKNOWN.with(ResultTypes.of("format")));
+                Entries call = Entries.NONE.with("text", args.get(0)).with("row", new Items(row));
+                texts.add(new Value.Later(
+                        new Value.Source("format(text, row...)", call),
+                        OpaqueValues.origins(row),
+                        ResultTypes.of("format")));
                 continue;
             }
             String text = FormatString.format(args.text(0), row);

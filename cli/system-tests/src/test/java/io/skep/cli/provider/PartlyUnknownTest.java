@@ -1,0 +1,231 @@
+package io.skep.cli.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.components.Components;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is not known yet, a value or a whole block, costs nothing that exists and reveals no secret. */
+class PartlyUnknownTest {
+    private static final String HOSTS = """
+            host "m" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            host "w" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "worker" }
+            }
+            """;
+
+    private static final String LATE = "resource \"terraform_data\" \"late\" { input = 1 }\n";
+
+    private ProviderProject project;
+
+    @BeforeEach
+    void createProject(@TempDir Path directory) {
+        project = new ProviderProject(directory, Components.real());
+        project.environment.put("SKEP_STATE_PASSPHRASE", "seven-green-lanterns");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "var.keys[\"a\"]",
+                "lookup(var.keys, \"a\", \"\")",
+                "[for key in var.keys : upper(key)][0]",
+                "values(var.keys)[0]"
+            })
+    void a_new_key_of_a_sensitive_map_leaves_the_users_of_the_others_alone(String use) throws IOException {
+        project.write("m/main.tf", """
+                variable "keys" {
+                  type      = map(string)
+                  sensitive = true
+                }
+                resource "terraform_data" "user" { triggers_replace = %s }
+                """.formatted(use));
+        String topology = """
+                resource "terraform_data" "key" { for_each = toset([%s]) }
+                module "m" {
+                  source = "./m"
+                  keys   = { for name, key in terraform_data.key : name => key.id }
+                }
+                """;
+        project.write(topology.formatted("\"a\"")).apply();
+
+        assertThat(project.write(topology.formatted("\"a\", \"b\"")).run(0, "plan", "-out=next.plan"))
+                .contains("1 to add, 0 to change, 0 to destroy");
+        project.apply("next.plan");
+        project.assertNoChanges();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"formatlist(\"%%s-x\", %s)", "true ? %s : []", "true ? %s : [\"\"]"})
+    void a_plan_grows_in_proportion_to_a_chain_of_partly_unknown_lists(String step) throws IOException {
+        project.write("""
+                resource "terraform_data" "r" {
+                  count = 20
+                  input = jsondecode(count.index)
+                }
+                locals {
+                  a = [for r in terraform_data.r : jsondecode(jsonencode(r.id))]
+                  b = %s
+                  c = %s
+                  d = %s
+                }
+                resource "terraform_data" "user" { input = local.d }
+                """.formatted(step.formatted("local.a"), step.formatted("local.b"), step.formatted("local.c")));
+
+        project.run(0, "plan", "-out=next.plan");
+
+        assertThat(Files.size(project.directory.resolve("next.plan"))).isLessThan(1_000_000);
+        project.apply("next.plan");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_computed_value_gives_the_results_of_a_typed_one() throws IOException {
+        project.write("m/main.tf", """
+                variable "rules" { type = set(object({ port = string })) }
+                output "size" { value = length(var.rules) }
+                """).write("""
+                resource "terraform_data" "r" { input = { port = "80", none = [] } }
+                module "m" {
+                  source = "./m"
+                  rules  = [{ port = terraform_data.r.output.port }, { port = "80" }]
+                }
+                output "all" {
+                  value = jsonencode([module.m.size, try(length([tolist(terraform_data.r.output.none)[5]]), 0)])
+                }
+                """).apply();
+        project.apply();
+
+        assertThat(project.run(0, "output", "-raw", "all")).contains("[1,0]");
+    }
+
+    @Test
+    void a_password_that_is_not_generated_yet_is_treated_as_a_secret() throws IOException {
+        project.write(HOSTS + "service \"db\" {\nimage = \"db:1\"\nenv = { PASSWORD = \"handmade\" }\n}\n")
+                .apply();
+        String topology = HOSTS + """
+                resource "random_password" "db" { length = 12 }
+                service "db" {
+                  image = "db:1"
+                  env   = { PASSWORD = "${random_password.db.result}@${host.m.address}" }
+                }
+                """;
+
+        assertThat(project.write(topology).run(0, "plan", "-out=next.plan")).doesNotContain("handmade");
+        project.apply("next.plan");
+        project.assertNoChanges();
+        assertThat(project.write(topology + """
+                resource "random_password" "new" { length = 12 }
+                command "c" {
+                  check = ["true"]
+                  run   = ["mysql", "-p${random_password.new.result}"]
+                }
+                """).run(1, "plan")).contains("\"run\" cannot be sensitive");
+    }
+
+    @Test
+    void a_target_does_not_change_what_a_block_that_is_left_out_may_configure() throws IOException {
+        project.write(HOSTS).apply();
+        project.write(HOSTS + LATE + """
+                hook "balancer" {
+                  count = terraform_data.late.output
+                  on    = ["before_drain"]
+                  local = ["true"]
+                }
+                """);
+
+        assertThat(project.run(1, "plan", "-target=host.w", "-replace=host.w"))
+                .contains("cannot be planned without this block");
+        assertThat(project.run(1, "drain", "w")).contains("its hooks could not run");
+        assertThat(project.run(0, "status")).contains("Blocks left out");
+        project.apply("-target=terraform_data.late");
+        project.apply();
+    }
+
+    @Test
+    void the_advice_for_a_setting_whose_hosts_are_unknown_works() throws IOException {
+        project.write(HOSTS + """
+                resource "terraform_data" "hosts" { input = ["role=worker"] }
+                file "motd" {
+                  hosts   = terraform_data.hosts.output
+                  path    = "/etc/motd"
+                  content = "hello"
+                }
+                """);
+
+        assertThat(project.run(1, "plan")).contains("apply -target=terraform_data.hosts");
+        project.apply("-target=terraform_data.hosts");
+        project.apply();
+        assertThat(project.run(0, "state", "list")).contains("file.motd[\"w\"]").doesNotContain("file.motd[\"m\"]");
+    }
+
+    @Test
+    void a_volume_takes_the_host_that_a_computed_key_selects() throws IOException {
+        project.write(HOSTS + """
+                resource "terraform_data" "key" { input = "w" }
+                volume "data" { host = { m = host.m, w = host.w }[terraform_data.key.output] }
+                """);
+
+        assertThat(project.run(1, "plan")).contains("-target=terraform_data.key");
+        project.apply("-target=terraform_data.key");
+        project.apply();
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_variable_whose_rule_is_left_out_is_not_used() throws IOException {
+        project.write("m/main.tf", """
+                variable "allowed" {}
+                variable "name" {
+                  validation {
+                    condition     = contains(var.allowed, var.name)
+                    error_message = "Not allowed."
+                  }
+                }
+                resource "terraform_data" "user" { input = var.name }
+                """).write(LATE + """
+                resource "terraform_data" "names" { count = terraform_data.late.output }
+                module "m" {
+                  source  = "./m"
+                  name    = "bad"
+                  allowed = terraform_data.names[*].id
+                }
+                """);
+
+        assertThat(project.run(1, "plan", "-target=module.m.terraform_data.user"))
+                .contains("known only after apply");
+    }
+
+    @Test
+    void the_destroy_provisioner_of_a_dropped_module_instance_is_not_skipped() throws IOException {
+        project.write(
+                "m/main.tf", "resource \"terraform_data\" \"a\" {\nprovisioner \"local-exec\" { when = destroy }\n}\n");
+        String topology = "module \"m\" {\nsource = \"./m\"\ncount = %d\n}\n";
+        project.write(topology.formatted(1)).apply();
+
+        assertThat(project.write(topology.formatted(0)).run(1, "plan"))
+                .contains("when module.m[0].terraform_data.a is destroyed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"servce \"api\" { image = \"api:1\" }", "service \"api { image = \"api:1\" }", "service \"api\""
+            })
+    void a_mistake_in_a_file_with_another_tools_name_is_an_error(String text) throws IOException {
+        assertThat(project.write(HOSTS).write("backend.hcl", text + "\n").run(1, "validate"))
+                .contains("backend.hcl");
+    }
+}
