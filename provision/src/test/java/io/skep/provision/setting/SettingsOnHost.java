@@ -29,6 +29,7 @@ import io.skep.provision.setting.SettingReadings.Reading;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingChange.Warning;
 import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
@@ -90,6 +91,15 @@ public final class SettingsOnHost implements AutoCloseable {
         return decide(setting).warnings().stream().map(Warning::summary).toList();
     }
 
+    /** Returns the summaries of the warnings that every plan has about a setting. */
+    List<String> standingWarnings(Resource setting) throws Exception {
+        Question question = question(setting);
+        SettingObservation seen = new SettingObservation(
+                question.kind(), question.target(), question.specs(), facts(question), question.intent());
+        question.kind().read(setting.address(), setting.spec()).observe(seen);
+        return seen.warnings().stream().map(Warning::summary).toList();
+    }
+
     /** Returns the command that applies a setting to the host as it is now. */
     Command command(Resource setting) throws Exception {
         return decide(setting)
@@ -118,7 +128,12 @@ public final class SettingsOnHost implements AutoCloseable {
     private SettingChange decide(Resource setting) throws Exception {
         Question question = question(setting);
         return SettingChange.decide(
-                question.kind(), setting.address(), setting.spec(), false, facts(question), question.intent());
+                question.kind(),
+                setting.address(),
+                setting.spec(),
+                false,
+                facts(question),
+                question.intent().withSensitive(SettingObservation.isSensitive(setting.spec())));
     }
 
     private Question question(Resource setting) {
@@ -155,6 +170,7 @@ public final class SettingsOnHost implements AutoCloseable {
 
     private static Value value(Object plain) {
         return switch (plain) {
+            case Value given -> given;
             case Boolean flag -> Values.bool(flag);
             case Integer number -> Values.number(number);
             case List<?> items ->

@@ -22,7 +22,7 @@ public final class LockoutGuard {
                     + "|/etc/(ssh|sudo|pam|authselect|security|hosts|bash|ld\\.so|crypto-policies).*|(/usr)?/(s?bin|lib).*|"
                     + SSH_UNIT_FILE);
     private static final Pattern BOOT_PATH = Pattern.compile(
-            "/boot/.*|/etc/(fstab|crypttab|nftables\\.conf|default/grub.*|sysconfig/(network|ip6?tables|nftables).*"
+            "/boot/.*|/etc/(fstab|crypttab|nftables\\.conf|default/grub.*|systemd/system/default\\.target|sysconfig/(network|ip6?tables|nftables).*"
                     + "|(netplan|network|systemd/network|NetworkManager|iptables|ufw|firewalld|wireguard)/.*)");
     private static final Pattern ACCESS_UNIT = Pattern.compile(
             ".*(ssh|[nN]etwork|tables).*|(dropbear|netfilter|ufw|firewalld|fail2ban|sssd|wg-|tailscale|dhcpcd|wicked|connman).*");

@@ -149,6 +149,20 @@ public record FileSetting(
                 "The content starts with a byte order mark, with which the host cannot use it. Save it as UTF-8 without one.");
     }
 
+    /** Only a new file gets a private mode by default. */
+    static void warnIfPublic(SettingChange change, String path, String hint) {
+        change.facts()
+                .file(path)
+                .filter(file -> file.isRegular() && (file.mode() & 04) != 0)
+                .filter(_ -> change.intent().sensitive()
+                        && !change.keeps(CONTENT)
+                        && !change.facts().isSimulated())
+                .ifPresent(file -> change.warn(
+                        "Sensitive content is readable by all",
+                        "%s keeps its mode %04o.".formatted(path, file.mode()),
+                        hint));
+    }
+
     private Optional<byte[]> bytes() {
         return SettingObservation.bytes(content, contentBase64);
     }
@@ -220,6 +234,9 @@ public record FileSetting(
     public void apply(SettingChange change) {
         ownership().check(change, file().path());
         unitRecord().ifPresent(unit -> file().inherit(change, unit));
+        if (mode.isEmpty()) {
+            warnIfPublic(change, file().path(), "Set mode = \"0600\", or the mode that its readers need.");
+        }
         file().write(
                         change,
                         bytes().orElse(new byte[0]),

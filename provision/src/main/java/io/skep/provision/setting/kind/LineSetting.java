@@ -296,6 +296,8 @@ record LineSetting(
         }
         List<String> lines = new ArrayList<>(text.raw());
         if (!absent) {
+            FileSetting.warnIfPublic(
+                    change, text.path(), "Unless its directory is private, run chmod o-r on it first.");
             String line = content.orElse("");
             String raw = HostText.encode(line)
                     + (!lines.isEmpty() && lines.getFirst().endsWith("\r") ? "\r" : "");

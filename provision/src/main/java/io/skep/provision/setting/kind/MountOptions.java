@@ -1,5 +1,7 @@
 package io.skep.provision.setting.kind;
 
+import io.skep.provision.setting.core.SettingChange;
+import io.skep.provision.setting.core.SettingObservation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +43,30 @@ final class MountOptions {
                 || List.of(FstabEntry.field(mounted, 3).split(",", -1)).containsAll(List.of(options.split(",", -1)));
     }
 
+    /** Returns whether a line of {@code /proc/mounts} lacks a flag with which the options restrict it. An automount has none yet. */
+    static boolean lacksRestriction(String mounted, String options) {
+        List<String> wanted = List.of(options.split(",", -1));
+        return !FstabEntry.field(mounted, 2).equals("autofs")
+                && Stream.of("ro", "nosuid", "nodev", "noexec")
+                        .filter(flag -> wanted.lastIndexOf(flag) > wanted.lastIndexOf(OPPOSITES.get(flag)))
+                        .anyMatch(flag -> !isMountedWith(mounted, flag));
+    }
+
+    /** The kernel makes a damaged file system read-only, so a remount is no repair. */
+    static void warnIfReadOnly(SettingObservation seen, String point, String options) {
+        if (!isBind(options)
+                && !options.matches("(.*,)?ro(,.*)?")
+                && seen.facts()
+                        .first("mounted", point)
+                        .filter(mounted -> isMountedWith(mounted, "ro"))
+                        .isPresent()) {
+            seen.warn(
+                    "Mount is read-only",
+                    point + " is read-only, although its options do not say so.",
+                    "Look for errors of its disk in dmesg. If there are none, run: mount -o remount,rw " + point);
+        }
+    }
+
     static boolean isBind(String options) {
         return options.matches("(.*,)?r?bind(,.*)?");
     }
@@ -59,8 +85,13 @@ final class MountOptions {
     }
 
     /** A remount neither changes the owner and mode of a file system in memory, nor resets its size. */
-    static boolean differInFixed(String before, String after) {
-        return !ownership(before).equals(ownership(after)) || (before.contains("size=") && !after.contains("size="));
+    static void warnOfFixed(SettingChange change, String point, String before, String after) {
+        if (!ownership(before).equals(ownership(after)) || (before.contains("size=") && !after.contains("size="))) {
+            change.warn(
+                    "Mount keeps some options for now",
+                    point + " gets another mode, owner or default size only when it is mounted again.",
+                    "Set its owner and mode with a directory block, or add reboot = true.");
+        }
     }
 
     private static Set<String> ownership(String options) {

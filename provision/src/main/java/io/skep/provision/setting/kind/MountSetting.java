@@ -169,6 +169,7 @@ public record MountSetting(
         boolean mounted = facts.has("mounted", point());
         seen.setInEffect(mounted
                 && fstab.isRecorded(record)
+                && !isLoose(facts, seen.intent(), options)
                 && (!facts.hasSystemd() || facts.file(dropIn("docker")).isPresent()));
         fstab.last().filter(_ -> !seen.intent().keeps(OPTIONS)).ifPresent(line -> {
             String found = effective(FstabEntry.field(line, 3));
@@ -176,6 +177,9 @@ public record MountSetting(
                     OPTIONS,
                     found.replaceAll("((pass|secret|token|key)\\w*=|%)[^,]*", "$1(hidden)"),
                     given -> effective(given).equals(found));
+            if (isLocal()) {
+                MountOptions.warnIfReadOnly(seen, point(), found);
+            }
             if (added(facts).endsWith(PATIENCE) && fstab.isRecorded(record) && !line.contains(PATIENCE)) {
                 seen.willBe(WAITS_FOR_SERVER);
             }
@@ -318,10 +322,14 @@ public record MountSetting(
         if (mounted.isEmpty() || detaches) {
             change.run("attach", point(), entry.contains(PATIENCE) ? "retry=1" : "");
         } else if (!change.keeps(OPTIONS)
-                && (otherOptions || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted)))) {
+                && (otherOptions
+                        || isLoose(facts, change.intent(), wanted)
+                        || (line.isEmpty() && previous.isEmpty() && !isMountedWith(mounted.get(), wanted)))) {
             String before = FstabEntry.field(line.or(() -> mounted).orElseThrow(), 3);
             remount(change, mounted.get(), before + "," + FstabEntry.field(previous, 3), wanted);
-            warnOfFixedOptions(change, before, wanted);
+            if (isInMemory(type)) {
+                MountOptions.warnOfFixed(change, point(), before, wanted);
+            }
         }
         requireForEngine(change);
     }
@@ -368,13 +376,13 @@ public record MountSetting(
         }
     }
 
-    private void warnOfFixedOptions(SettingChange change, String before, String after) {
-        if (isInMemory(type) && MountOptions.differInFixed(before, after)) {
-            change.warn(
-                    "Mount keeps some options for now",
-                    point() + " gets another mode, owner or default size only when it is mounted again.",
-                    "Set its owner and mode with a directory block, or add reboot = true.");
-        }
+    /** A share is left out, because it takes no new options while it is mounted. */
+    private boolean isLoose(SettingFacts facts, SettingIntent intent, String wanted) {
+        return !isShare()
+                && !intent.keeps(OPTIONS)
+                && facts.first("mounted", point())
+                        .filter(now -> MountOptions.lacksRestriction(now, wanted))
+                        .isPresent();
     }
 
     private Optional<String> obstacle(SettingChange change) {

@@ -169,6 +169,12 @@ public record UnitSetting(
     @Override
     public void query(SettingScript script, SettingIntent intent) {
         script.unit(unit());
+        if (isOff()) {
+            script.run("say_triggers", unit());
+        }
+        if (intent.phase() == SettingIntent.Phase.APPLY) {
+            script.run("say_install", unit());
+        }
         LockoutGuard.alternativesTo(unit()).forEach(script::unit);
         for (ClaimedFile file : List.of(file(true), file(false))) {
             if (hasContent()) {
@@ -195,6 +201,17 @@ public record UnitSetting(
         seen.set("masked", Values.bool(state.masked()));
         if (forms.stream().anyMatch(UnitSetting::hasContent)) {
             file(seen.facts().hasSystemd()).observe(seen);
+        }
+        List<String> triggers = seen.facts().all("trigger", unit());
+        if (forms.getLast().isOff()
+                && !state.brief()
+                && !state.masked()
+                && !triggers.isEmpty()
+                && seen.desired(UnitSetting.class).isPresent()) {
+            seen.warn(
+                    "Unit can still be started",
+                    "while " + triggers.getFirst() + " runs, it starts " + unit() + " again.",
+                    "Turn that off too, with a unit block of its own.");
         }
         // The file may be right already, but another block's or nobody's.
         if (!hasContent() && forms.getLast().hasContent() && !seen.intent().keeps(CONTENT)) {
@@ -234,7 +251,26 @@ public record UnitSetting(
             change.guard().controls(unit());
             change.run("if_changed", "refresh_unit", "restart", unit());
         }
+        if (rewritten && boots && state.boots()) {
+            relink(change);
+        }
         set(change, state, boots, runs, rewritten);
+    }
+
+    private void relink(SettingChange change) {
+        change.guard().controls(unit());
+        change.run("relink_unit", unit(), change.facts().first("install", unit()));
+    }
+
+    /** Returns whether the content is that of a unit which stays up, but names nothing that would start it at boot. */
+    private boolean lacksInstall() {
+        List<String> lines =
+                content.stream().flatMap(String::lines).map(String::strip).toList();
+        return content.isPresent()
+                && !unit().contains("@.")
+                && !lines.contains("[Install]")
+                && (!lines.contains("Type=oneshot")
+                        || lines.stream().anyMatch(line -> line.matches("RemainAfterExit=(yes|true|on|1)")));
     }
 
     /** Returns whether the host had no such unit before skep wrote one. */
@@ -253,6 +289,12 @@ public record UnitSetting(
                 && (boots || runs)
                 && !file(true).isClaimed(change)) {
             change.refuse(unit() + " is masked; to use it, set masked = false");
+        }
+        if (boots && !state.boots() && change.facts().hasSystemd() && lacksInstall()) {
+            change.warn(
+                    "Unit does not start at boot",
+                    "the content of " + unit() + " has no [Install] section, so it cannot be enabled.",
+                    "Add one with WantedBy=. If another unit starts this one, set enabled = false.");
         }
         List<String> alternatives = LockoutGuard.alternativesTo(unit());
         if (state.boots()
@@ -333,6 +375,7 @@ public record UnitSetting(
                 }
                 change.guard().controls(unit());
                 change.run("if_changed", "refresh_unit", "restart", unit());
+                relink(change);
                 change.run("restore_unit", unit(), boots, runs);
             } else if (state.loaded() && !state.masked()) {
                 set(change, state, boots, runs, false);

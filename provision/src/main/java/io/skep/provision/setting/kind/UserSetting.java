@@ -190,6 +190,12 @@ record UserSetting(
                         "User cannot log in",
                         "sshd ignores the keys of " + user() + ", because others own or may write to " + path + ".",
                         "Give it to " + user() + " with chown, and run chmod o-w on it."));
+        facts.first("more_keys", user())
+                .filter(_ -> hasKeys && seen.desired(UserSetting.class).isPresent())
+                .ifPresent(path -> seen.warn(
+                        "User has keys in a second file",
+                        "sshd may also accept the keys in " + path + ", which skep neither restricts nor revokes.",
+                        "List those that should stay in \"keys\", and give that file a block with absent = true."));
         return true;
     }
 
@@ -277,6 +283,12 @@ record UserSetting(
         if (group.isEmpty()) {
             change.record().put(CREATED_GROUP);
             change.run("add_group", user(), gid);
+        } else if (!groups.contains(user())
+                && !change.record(GroupSetting.recordOf(user())).exists()) {
+            change.warn(
+                    "New account joins an existing group",
+                    "the group " + user() + " becomes its primary group, so it gets all of that group's rights.",
+                    "If that is meant, add the group to \"groups\". Otherwise choose another name.");
         }
         change.run("add_user", user(), id, program, system);
         return new User(user(), id, gid, file.home(), program);

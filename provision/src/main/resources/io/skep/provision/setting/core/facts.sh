@@ -131,7 +131,7 @@ unit_state() {
         if systemctl cat -- "$1" > /dev/null 2>&1; then loaded=true; fi
         if [ "$(readlink "/etc/systemd/system/$1")" = /dev/null ]; then loaded=true masked=true; fi ;;
     systemd:*)
-        shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p Type -p RemainAfterExit -p CanReload -- "$1")
+        shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p Type -p RemainAfterExit -p CanReload -p TriggeredBy -- "$1")
         listed LoadState=not-found "$shown" || loaded=true
         if listed LoadState=masked "$shown"; then masked=true; fi
         case $shown in *ActiveState=active* | *ActiveState=reloading*) active=true ;; *ActiveState=failed* | *ActiveState=activating*) failed=true ;; esac
@@ -153,6 +153,18 @@ say_unit() {
     if listed CanReload=yes "${shown-}"; then say_of reloads "$1"; fi
     if $active || $failed; then for each in $(followers "$1"); do say_of follower "$1" "$each"; done; fi
 }
+# Follows say_unit, and reports the running sockets, timers and paths that start the unit.
+say_triggers() {
+    for each in $(printf '%s\n' "${shown-}" | sed -n 's/^TriggeredBy=//p' | tr ' ' '\n'); do
+        if systemctl is-active --quiet -- "$each"; then say_of trigger "$1" "$each"; fi
+    done
+}
+# Prints the links that enabling a unit makes, on one line.
+install_lines() {
+    [ $init = systemd ] || return 0
+    systemctl cat -- "$1" 2> /dev/null | grep -E '^[[:space:]]*((Wanted|Required|Upheld)By|Alias)[[:space:]]*=' | tr '\r\n' '  '
+}
+say_install() { say_of install "$1" "$(install_lines "$1")"; }
 # Prints the running units that stop or restart with a unit.
 followers() {
     [ $init = systemd ] || return 0

@@ -48,6 +48,19 @@ disable_unit() {
     if [ -n "$target" ] && ! exists "$link"; then ln -s -- "$target" "$link"; systemctl daemon-reload; fi
 }
 
+# relink_unit UNIT EARLIER-LINKS: systemd reads a unit's [Install] section only when it is enabled.
+relink_unit() {
+    unit_state "$1"
+    links=$(install_lines "$1")
+    if ! $boots || [ -z "$links" ] || [ "$links" = "$2" ]; then return; fi
+    after enable_anew "$1"
+    enable_anew "$1"
+}
+enable_anew() {
+    disable_unit "$1"
+    control enable "$1"
+}
+
 # The unit may have lost its only file, or have its mask back.
 restore_unit() {
     unit_state "$1"
@@ -59,7 +72,24 @@ refresh_unit() {
     unit_state "$2"
     if ! $loaded || $masked || { ! $active && ! $failed; }; then return; fi
     if $active; then after control "$1" "$2"; else after attempt $(unit_command "$1" "$2"); fi
+    following=$(followers "$2")
+    for each in $following; do after start_follower "$each"; done
     control "$1" "$2"
+    [ -z "$following" ] || check_followers "$1" "$2"
+}
+# A unit such as Debian's postgresql.service stays up whatever becomes of its parts, and systemctl does not wait for those.
+check_followers() {
+    for each in $(seq 240); do
+        # shellcheck disable=SC2086
+        [ -n "$(systemctl list-jobs --no-legend -- $following)" ] || break
+        sleep 0.5
+    done
+    sleep 0.5
+    : > "$log"
+    for follower in $following; do
+        unit_state "$follower"
+        ! $failed || unit_failed "$follower did not stay up after the $1 of $2" "$follower"
+    done
 }
 
 check_sshd() {

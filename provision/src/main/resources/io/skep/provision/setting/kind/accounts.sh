@@ -25,6 +25,7 @@ say_user() {
     say_of home "$1" "$home"
     say_file "$home/."
     say_file "$home/.ssh"
+    if [ -s "$home/.ssh/authorized_keys2" ]; then say_of more_keys "$1" "$home/.ssh/authorized_keys2"; fi
     [ -L "$home/.ssh" ] || say_content "$home/.ssh/authorized_keys"
     set +f; set -- /etc/sudoers /etc/sudoers.d/*; set -f
     grep -sH '^[%a-z_][^=]*=' "$@" | sed 's/^/=sudoers /'

@@ -6,14 +6,23 @@ user_command() { (cd / && eval "$2${nl}exec timeout -k 5 $1 $3"); }
 
 say_check() { user_command "$@" > /dev/null 2>&1 || say check_fails; }
 
+# The output goes through a file, because a child that stays in the background would keep the connection open.
+print_output() {
+    exited=0
+    user_command "$@" > "$trial/output" 2>&1 || exited=$?
+    cat "$trial/output"
+    rm -f "$trial/output"
+    return $exited
+}
+
 # run_command SECONDS EXPORTS CHECK RUN
 run_command() {
     if user_command "$1" "$2" "$3" > /dev/null 2>&1; then return; fi
     lasting "what the command did stays"
-    user_command "$1" "$2" "$4" 2>&1 || case $? in
+    print_output "$1" "$2" "$4" || case $? in
         124) die "the command did not finish within $1 s" ;;
         *) die "the command exited with status $?" ;;
         esac
-    user_command "$1" "$2" "$3" 2>&1 || die "the command succeeded, but its check still fails"
+    print_output "$1" "$2" "$3" || die "the command succeeded, but its check still fails"
     changed=yes
 }

@@ -1,0 +1,197 @@
+package io.skep.provision.setting;
+
+import static io.skep.provision.setting.SettingsOnHost.setting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.lab.LabHost;
+import io.skep.provision.lab.LocalCommands;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A setting that is applied has its effect, or the plan says why not. The tests share a host. */
+@Tag("slow")
+@Tag("hosts")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SettingsInEffectTest {
+
+    private static final String SERVICE = "[Service]\nExecStart=/bin/sleep 999\n";
+    private static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnAnnA";
+
+    @TempDir
+    private static Path directory;
+
+    private SettingsOnHost host;
+
+    @BeforeAll
+    void startHost() throws Exception {
+        String output = LocalCommands.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", "trixie");
+        host = new SettingsOnHost(LabHost.start(output.lines().toList().getLast(), "real", directory), directory);
+    }
+
+    @AfterAll
+    void removeHost() {
+        host.close();
+    }
+
+    @Test
+    void a_restart_is_undone_if_a_part_of_the_unit_fails() throws Exception {
+        host.exec("""
+                cd /etc/systemd/system; echo true > /srv/db.conf
+                printf '[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/true\\n' > db.service
+                printf '[Unit]\\nPartOf=db.service\\nAfter=db.service\\n[Service]\\nExecStartPre=/bin/sh /srv/db.conf\\nExecStart=/bin/sleep 999\\n' > part.service
+                systemctl daemon-reload; systemctl start db part
+                """);
+        host.apply(setting("file", "db", "path", "/srv/db.conf", "content", "sleep 2", "restart", List.of("db")));
+
+        assertThatThrownBy(() -> host.apply(setting(
+                        "file", "db", "path", "/srv/db.conf", "content", "sleep 2; false", "restart", List.of("db"))))
+                .hasMessageContaining("part.service did not stay up after the restart of db.service")
+                .hasMessageContaining("The change was undone");
+        assertThat(host.exec("systemctl is-active part; cat /srv/db.conf")).isEqualTo("active\nsleep 2");
+    }
+
+    @Test
+    void a_units_links_follow_its_install_section() throws Exception {
+        String links = "cd /etc/systemd/system; echo *.wants/moved.service";
+        String install = SERVICE + "[Install]\nWantedBy=";
+        host.exec("printf '%s' > /etc/systemd/system/moved.service; systemctl enable --now moved 2>&1"
+                .formatted(install + "timers.target\n"));
+        Resource unit = setting("unit", "moved", "name", "moved", "content", install + "multi-user.target\n");
+        host.apply(unit);
+        assertThat(host.exec(links)).isEqualTo("multi-user.target.wants/moved.service");
+
+        host.expectRefusal(
+                setting(
+                        "unit",
+                        "moved",
+                        "name",
+                        "moved",
+                        "content",
+                        install + "paths.target\n",
+                        "reload",
+                        List.of(failing())),
+                "The change was undone");
+        assertThat(host.exec(links)).isEqualTo("multi-user.target.wants/moved.service");
+
+        host.remove(unit);
+        assertThat(host.exec(links)).isEqualTo("timers.target.wants/moved.service");
+    }
+
+    /** Starts a unit whose first reload fails, and returns its name. */
+    private String failing() {
+        host.exec("""
+                printf '%sExecReload=/bin/sh -c "! mkdir /srv/reloaded"\\n' > /etc/systemd/system/fussy.service
+                systemctl start fussy
+                """.formatted(SERVICE));
+        return "fussy";
+    }
+
+    @Test
+    void a_plan_warns_of_a_unit_that_cannot_be_enabled() throws Exception {
+        assertThat(host.warnings(setting("unit", "a", "name", "bare", "content", SERVICE)))
+                .containsExactly("Unit does not start at boot");
+        assertThat(host.warnings(setting("unit", "a", "name", "bare", "content", SERVICE, "enabled", false)))
+                .isEmpty();
+        assertThat(host.warnings(setting("unit", "a", "name", "bare", "content", SERVICE + "Type=oneshot\n")))
+                .isEmpty();
+    }
+
+    @Test
+    void a_plan_warns_while_a_socket_can_start_a_unit_that_is_off() throws Exception {
+        host.exec("""
+                cd /etc/systemd/system; printf '%s' > heard.service
+                printf '[Socket]\\nListenStream=/run/heard\\n' > heard.socket; systemctl start heard.socket heard
+                """.formatted(SERVICE));
+        Resource off = setting("unit", "heard", "name", "heard", "enabled", false, "running", false);
+        host.apply(off);
+        assertThat(host.standingWarnings(off)).containsExactly("Unit can still be started");
+
+        host.apply(setting("unit", "socket", "name", "heard.socket", "enabled", false, "running", false));
+        assertThat(host.standingWarnings(off)).isEmpty();
+    }
+
+    @Test
+    void a_mount_gets_a_lost_restriction_back() throws Exception {
+        host.exec("mkdir /srv/shown");
+        Resource bind =
+                setting("mount", "b", "path", "/mnt/b", "device", "/srv/shown", "type", "none", "options", "rbind,ro");
+        host.apply(bind);
+        host.driftAndRepair(bind, "mount -o remount,bind,rw /mnt/b", "in_effect");
+        host.exec("touch /srv/shown/a && ! touch /mnt/b/b 2>&1");
+
+        Resource memory = setting(
+                "mount", "m", "path", "/mnt/m", "device", "tmpfs", "type", "tmpfs", "options", "noexec,nodev,dev");
+        host.apply(memory);
+        host.driftAndRepair(memory, "mount -o remount,exec /mnt/m", "in_effect");
+        assertThat(host.exec("findmnt -no OPTIONS /mnt/m")).contains("noexec");
+    }
+
+    @Test
+    void a_plan_warns_of_a_disk_that_has_become_read_only() throws Exception {
+        // The host shares this machine's kernel, so a file system in memory stands in for the disk.
+        host.exec("mkdir /mnt/d; echo 'tmpfs /mnt/d tmpfs defaults 0 0' >> /etc/fstab; mount /mnt/d 2>&1");
+        Resource disk = setting("mount", "d", "path", "/mnt/d", "device", "LABEL=d");
+        assertThat(host.standingWarnings(disk)).isEmpty();
+        host.exec("mount -o remount,ro /mnt/d 2>&1");
+        assertThat(host.standingWarnings(disk)).containsExactly("Mount is read-only");
+    }
+
+    @Test
+    void a_plan_warns_of_access_that_a_user_block_does_not_name() throws Exception {
+        host.exec("groupadd vault; useradd -m old; mkdir ~old/.ssh");
+        assertThat(host.warnings(setting("user", "vault", "name", "vault")))
+                .containsExactly("New account joins an existing group");
+        assertThat(host.warnings(setting("user", "vault", "name", "vault", "groups", List.of("vault"))))
+                .isEmpty();
+
+        Resource old = setting("user", "old", "name", "old", "keys", List.of("restrict " + KEY));
+        assertThat(host.standingWarnings(old)).isEmpty();
+        host.exec("echo '" + KEY + "' > ~old/.ssh/authorized_keys2");
+        assertThat(host.standingWarnings(old)).containsExactly("User has keys in a second file");
+    }
+
+    @Test
+    void a_plan_warns_of_a_secret_in_a_file_that_all_may_read() throws Exception {
+        Value secret = new Value.Secret(Values.text("password=1"), new Value.Source("", Entries.NONE));
+        List<Resource> settings = List.of(
+                setting("file", "s", "path", "/srv/open", "content", secret),
+                setting("line", "s", "path", "/srv/open", "match", "^password=", "content", secret));
+        for (Resource setting : settings) {
+            host.exec("echo > /srv/open; chmod 644 /srv/open");
+            assertThat(host.warnings(setting)).containsExactly("Sensitive content is readable by all");
+            host.exec("chmod 640 /srv/open");
+            assertThat(host.warnings(setting)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_plan_warns_that_only_a_boot_reads_the_default_target() throws Exception {
+        assertThat(host.warnings(
+                        setting("link", "t", "path", "/etc/systemd/system/default.target", "target", "rescue.target")))
+                .containsExactly("Change cannot be tried before the next boot");
+    }
+
+    @Test
+    void a_command_ends_before_its_child_in_the_background() throws Exception {
+        host.apply(setting(
+                "command",
+                "c",
+                "check",
+                List.of("test", "-e", "/srv/child"),
+                "run",
+                List.of("sh", "-c", "sleep 120 & echo $! > /srv/child")));
+        host.exec("kill $(cat /srv/child)");
+    }
+}
