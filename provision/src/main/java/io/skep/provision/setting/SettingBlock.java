@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -17,7 +18,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingKind.Trait;
-import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.kind.CommandSetting;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class SettingBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock block) {
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
-            if (!MAY_BE_SENSITIVE.contains(field) && SettingObservation.isSensitive(value)) {
+            if (!MAY_BE_SENSITIVE.contains(field) && FutureSecrets.usesSecret(value)) {
                 block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
             }
         });
@@ -99,8 +99,12 @@ public final class SettingBlock implements BlockType {
         SettingProblems found = kind.problems(block.address(), spec);
         SortedMap<String, String> problems = found.errors();
         if (OpaqueValues.containsUnknown(spec.get(SettingControls.HOSTS))) {
+            // An error at the field waits for the plan's values, but no output of a host is a selector.
             problems.put(
-                    SettingControls.HOSTS,
+                    OpaqueValues.origins(List.of(spec.get(SettingControls.HOSTS))).stream()
+                                    .anyMatch(Value.Origin::isFromProvider)
+                            ? SettingControls.HOSTS
+                            : "",
                     "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.");
         }
         fields.hosts().orElse(List.of()).stream()

@@ -26,10 +26,8 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
-import io.skep.plans.hook.HookType;
 import io.skep.plans.hook.Hooks;
 import io.skep.swarm.node.drain.DrainOperations;
 import java.time.Instant;
@@ -65,7 +63,7 @@ public final class SwarmOperationRunner {
 
     /** Runs an operation in a new session and returns the exit code. Fails if the topology has errors or the state is empty. */
     public static int run(SessionOptions options, SwarmOperation operation) throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) -> {
+        return options.run(session -> session.withCurrentTopology((topology, loaded) -> {
             SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
             Optional<State> state = runner.loadState();
             return state.isPresent() ? operation.run(runner, topology, state.get()) : ExitCode.FAILED;
@@ -111,15 +109,6 @@ public final class SwarmOperationRunner {
      * operation was refused, prints the command that resumes it.
      */
     public Optional<ExitCode> execute(List<Step> steps, NextStep resume) throws InterruptedException {
-        loaded.leftOut().stream()
-                .filter(block -> block.isModule() || block.is(HookType.KIND))
-                .findFirst()
-                .ifPresent(block -> {
-                    throw new UserError(
-                            block
-                                    + " depends on values that the state does not have, so its hooks could not run. Nothing was changed.",
-                            NextStep.skep("apply"));
-                });
         State state = session.store().load().orElseThrow();
         Plan plan = OperationPlan.of(
                 state,

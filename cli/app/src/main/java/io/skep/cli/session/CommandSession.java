@@ -242,14 +242,32 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
      */
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
-        LoadedTopology loaded = readTopology();
-        reporter.diagnostics(loaded.leftOutWarning(), Sources.NONE);
+        LoadedTopology loaded = readCurrentTopology();
+
         Optional<State> state = loaded.lacksProvider() ? store().load() : Optional.empty();
         return run(
                 state.map(stored -> loaded.withState(
                                 stored, skep, options.variables().inputs(skep.directory())))
                         .orElse(loaded),
                 action);
+    }
+
+    /** Like {@link #withTopology}, for a command that works with the topology but does not plan it. */
+    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
+        return run(readCurrentTopology(), action);
+    }
+
+    private LoadedTopology readCurrentTopology() throws InterruptedException {
+        LoadedTopology stored = readTopology();
+        LoadedTopology loaded = stored.withCurrentData(
+                () -> backend().store().salvage().state(),
+                components,
+                () -> operationContext(stored.resolver(), _ -> {}));
+        loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
+        if (!loaded.leftOut().isEmpty()) {
+            reporter.diagnostics(loaded.leftOutWarning(), Sources.NONE);
+        }
+        return loaded;
     }
 
     private ExitCode run(LoadedTopology loaded, TopologyAction action) throws InterruptedException {

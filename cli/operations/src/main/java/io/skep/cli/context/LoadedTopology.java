@@ -13,8 +13,9 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOperation;
 import io.skep.plans.core.plan.Planner;
+import io.skep.plans.core.plan.StoredValues;
+import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.files.TerraformVariableFiles;
@@ -106,7 +107,7 @@ public record LoadedTopology(
     /** Returns a copy that is evaluated with the state's values. The state is loaded only if the topology needs any. */
     public LoadedTopology withValuesOf(Supplier<Optional<State>> state, Components components) {
         return new LoadedTopology(
-                topology.map(found -> PlanOperation.withValuesOf(
+                topology.map(found -> StoredValues.evaluate(
                         found,
                         () -> state.get().orElseGet(() -> State.empty("", found.name())),
                         components.types(),
@@ -114,6 +115,19 @@ public record LoadedTopology(
                 problems,
                 resolver,
                 reader);
+    }
+
+    /** Returns a copy for which the data sources have been read, if the state's values leave blocks out. */
+    public LoadedTopology withCurrentData(
+            Supplier<Optional<State>> state, Components components, Supplier<OperationContext> context)
+            throws InterruptedException {
+        if (leftOut().isEmpty()) {
+            return this;
+        }
+        Topology partial = topology.orElseThrow();
+        State current = StoredValues.withCurrentData(
+                partial, state.get().orElseGet(() -> State.empty("", partial.name())), context.get());
+        return withValuesOf(() -> Optional.of(current), components);
     }
 
     /** Returns the blocks and modules that could not be evaluated. */

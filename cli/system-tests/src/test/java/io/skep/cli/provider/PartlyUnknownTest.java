@@ -6,6 +6,8 @@ import io.skep.cli.components.Components;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +45,12 @@ class PartlyUnknownTest {
                 "var.keys[\"a\"]",
                 "lookup(var.keys, \"a\", \"\")",
                 "[for key in var.keys : upper(key)][0]",
-                "values(var.keys)[0]"
+                "values(var.keys)[0]",
+                "nonsensitive(var.keys)[\"a\"]",
+                "merge(sensitive({ z = \"z\" }), nonsensitive(var.keys))[\"a\"]",
+                "flatten([values(var.keys)])[0]",
+                "zipmap(keys(var.keys), values(var.keys))[\"a\"]",
+                "(sensitive(true) ? nonsensitive(var.keys) : {})[\"a\"]"
             })
     void a_new_key_of_a_sensitive_map_leaves_the_users_of_the_others_alone(String use) throws IOException {
         project.write("m/main.tf", """
@@ -55,9 +62,10 @@ class PartlyUnknownTest {
                 """.formatted(use));
         String topology = """
                 resource "terraform_data" "key" { for_each = toset([%s]) }
+                locals { keys = { for name, key in terraform_data.key : name => key.id } }
                 module "m" {
                   source = "./m"
-                  keys   = { for name, key in terraform_data.key : name => key.id }
+                  keys   = local.keys
                 }
                 """;
         project.write(topology.formatted("\"a\"")).apply();
@@ -134,6 +142,13 @@ class PartlyUnknownTest {
                   run   = ["mysql", "-p${random_password.new.result}"]
                 }
                 """).run(1, "plan")).contains("\"run\" cannot be sensitive");
+        project.write(topology + """
+                resource "random_password" "new" { length = 12 }
+                command "c" {
+                  check = ["true"]
+                  run   = ["echo", nonsensitive(random_password.new.result)]
+                }
+                """).run(0, "plan");
     }
 
     @Test
@@ -149,7 +164,8 @@ class PartlyUnknownTest {
 
         assertThat(project.run(1, "plan", "-target=host.w", "-replace=host.w"))
                 .contains("cannot be planned without this block");
-        assertThat(project.run(1, "drain", "w")).contains("its hooks could not run");
+        assertThat(project.run(0, "drain", "w")).contains("Blocks left out", "hook.balancer");
+        project.run(0, "activate", "w");
         assertThat(project.run(0, "status")).contains("Blocks left out");
         project.apply("-target=terraform_data.late");
         project.apply();
@@ -182,6 +198,54 @@ class PartlyUnknownTest {
         assertThat(project.run(1, "plan")).contains("-target=terraform_data.key");
         project.apply("-target=terraform_data.key");
         project.apply();
+        project.assertNoChanges();
+    }
+
+    @Test
+    void recover_reads_the_data_source_that_lists_the_hosts() throws IOException {
+        project.write("hosts.txt", "m").write("""
+                data "local_file" "hosts" { filename = "hosts.txt" }
+                host "n" {
+                  for_each = toset([data.local_file.hosts.content])
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                """).apply();
+        try (Stream<Path> files = Files.walk(project.directory.resolve(".skep/state"))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(project.run(0, "recover", "-auto-approve")).doesNotContain("does not exist", "left out");
+        assertThat(project.run(0, "state", "list")).contains("node.n[\"m\"]", "swarm.cluster");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"keys(merge(local.no ? { a = 1 } : null, { b = 2 }))", "try(length(local.no ? [1, 2] : null), 0)"
+            })
+    void the_shape_of_a_value_that_may_be_null_decides_nothing(String expression) throws IOException {
+        project.write(LATE
+                        + "locals { no = terraform_data.late.output == 0 }\nresource \"terraform_data\" \"user\" { triggers_replace = "
+                        + expression + " }\n")
+                .apply();
+
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_plan_holds_no_file_that_a_sensitive_local_combines_with_an_unknown_value() throws IOException {
+        project.environment.remove("SKEP_STATE_PASSPHRASE");
+        project.write("password.txt", "hunter2hunter2").write(HOSTS + """
+                locals { url = "${file("password.txt")}@${host.m.address}" }
+                secret "url" { value = sensitive(local.url) }
+                """).run(0, "plan", "-out=next.plan");
+
+        assertThat(Files.readString(project.directory.resolve("next.plan"))).doesNotContain("hunter2");
+        project.apply("next.plan");
+        assertThat(project.stored()).doesNotContain("hunter2");
         project.assertNoChanges();
     }
 

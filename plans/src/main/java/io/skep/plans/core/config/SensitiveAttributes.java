@@ -94,7 +94,7 @@ public final class SensitiveAttributes {
 
     /** Reports an error if a value is sensitive, for an attribute that cannot be hidden. */
     public static void reject(EvaluatedBlock block, String path, Value value) {
-        if (FutureSecrets.isOrWillBeSecret(value)) {
+        if (FutureSecrets.usesSecret(value)) {
             block.diagnostics()
                     .add(AttributeConversion.sensitiveNotAllowed(
                             path, block.sourceRanges().getOrDefault(path, block.range())));

@@ -10,15 +10,11 @@ import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceState;
-import io.skep.plans.core.model.ResourceTypes;
-import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.PlanRounds.Round;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.refresh.Refresher;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.refresh.RepeatedReads;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
@@ -26,7 +22,6 @@ import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -35,7 +30,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +59,9 @@ public final class PlanOperation {
             State loaded = stored.orElseGet(() ->
                     new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
             RepeatedReads reads = new RepeatedReads();
-            State state = options.isDestroy() ? withCurrentData(topology, loaded) : loaded;
+            State state = options.isDestroy() && hasComputedProtection(topology)
+                    ? StoredValues.withCurrentData(topology, loaded, context)
+                    : loaded;
             Round round = new PlanRounds(context, planner(state), state, options)
                     .run(topology, current -> refresh(current, state, options, reads));
             onRefresh.accept(round.refresh());
@@ -88,41 +84,11 @@ public final class PlanOperation {
         return plan(round, empty, options, List.of());
     }
 
-    /** Returns a topology as it evaluates with the state's values. The state is loaded only if the topology needs any. */
-    public static Topology withValuesOf(
-            Topology topology, Supplier<State> state, ResourceTypes types, ValueResolver resolver) {
-        return topology.evaluation().asked()
-                ? topology.evaluatedWith(DeferredValues.ofState(
-                        resolver,
-                        MovedResources.of(topology, state.get(), types).state())::resolveKnown)
-                : topology;
-    }
-
-    /**
-     * A destroy needs no data source, unless {@code prevent_destroy} may depend on one. Then it must not go by the state's copy. A
-     * data source that cannot be read is left without values, so that what it may protect is not destroyed.
-     */
-    private State withCurrentData(Topology unplanned, State state) throws InterruptedException {
-        if (unplanned.directives().blocks().stream()
-                .noneMatch(block -> !block.location().isEmpty()
-                        && (unplanned.evaluation().asked() || OpaqueValues.containsUnknown(block.preventDestroy())))) {
-            return state;
-        }
-        Topology topology = withValuesOf(unplanned, () -> state, context.types(), context.resolver());
-        TreeMap<Address, Resource> passive = new TreeMap<>(topology.resources());
-        passive.keySet().removeIf(address -> !Kinds.isPassive(address.kind()));
-        SortedMap<Address, Observed> read = new Refresher(context)
-                .refresh(state, passive, topology.name(), Directives.NONE, false)
-                .observed();
-        TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
-        resources.replaceAll((address, stored) -> address.is(Kinds.DATA)
-                ? ResourceState.settled(
-                        address,
-                        stored.spec(),
-                        read.get(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE,
-                        stored.dependencies())
-                : stored);
-        return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
+    /** A destroy reads no data source, unless {@code prevent_destroy} may depend on one. The state's copy may be out of date. */
+    private static boolean hasComputedProtection(Topology topology) {
+        return topology.directives().blocks().stream()
+                .anyMatch(block -> !block.location().isEmpty()
+                        && (topology.evaluation().asked() || OpaqueValues.containsUnknown(block.preventDestroy())));
     }
 
     private Planner planner(State state) {

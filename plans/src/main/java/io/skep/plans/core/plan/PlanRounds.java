@@ -69,7 +69,7 @@ final class PlanRounds {
 
     /** Returns the last round. */
     Round run(Topology unplanned, Refresh refresh) throws InterruptedException {
-        Topology topology = PlanOperation.withValuesOf(unplanned, () -> state, context.types(), context.resolver());
+        Topology topology = StoredValues.evaluate(unplanned, () -> state, context.types(), context.resolver());
         for (int count = 0; count < MAX_ROUNDS; count++) {
             Round round = new Round(topology, refresh.of(topology), new Decisions());
             boolean asks = options.usesTopology() && topology.evaluation().asked();

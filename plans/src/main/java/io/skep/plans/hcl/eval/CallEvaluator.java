@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /**
  * Evaluates function calls. Functions that need more than the values of their arguments, such as {@code try}, are
@@ -126,10 +127,15 @@ final class CallEvaluator {
     private Value callWithUnknown(FunctionCall call, Function function, List<Value> arguments, Scope scope) {
         String name = function.name();
         OperandDepth depth = depthOf(function, arguments);
-        if (arguments.stream().anyMatch(strict::hasSensitiveParts)
-                && !function.looksDeep(
-                        arguments.stream().map(strict::partsOrWhole).toList())) {
-            return strict.apply(call, call.arguments(), scope, arguments, OperandDepth.SHALLOW, function::call);
+        if (evaluator.isReevaluating()
+                && arguments.stream()
+                        .flatMap(OpaqueValues::leaves)
+                        .anyMatch(leaf -> leaf instanceof Secret || strict.hasSensitiveParts(leaf))
+                && (depth == OperandDepth.DEEP || arguments.stream().anyMatch(strict::hasSensitiveParts))) {
+            List<Value> opened = arguments.stream().map(this::revealKnown).toList();
+            if (!function.looksDeep(opened)) {
+                return strict.applyToParts(call, scope, arguments, opened, function::call);
+            }
         }
         List<Value> inspected = function.inspected(arguments);
         if (depth == OperandDepth.SHALLOW
@@ -140,15 +146,20 @@ final class CallEvaluator {
             return strict.deferParts(call, scope, arguments, result);
         }
 
-        List<Value> shapes = arguments.stream()
-                .map(argument -> argument instanceof Value.Later later
+        List<Value> shapes = IntStream.range(0, arguments.size())
+                .mapToObj(index -> arguments.get(index) instanceof Value.Later later
+                                && (later.outline().notNull() || !function.acceptsNull(index))
                         ? later.outline().shape().orElse(later)
-                        : argument)
+                        : arguments.get(index))
                 .toList();
         if (arguments.stream().anyMatch(OpaqueValues::isUnknown)
                 && shapes.stream()
                         .noneMatch(shape -> OpaqueValues.isUnknown(shape) || OpaqueValues.containsSecret(shape))
                 && !function.looksDeep(shapes)) {
+            arguments.stream()
+                    .filter(argument -> argument instanceof Value.Later later
+                            && !later.outline().notNull())
+                    .forEach(nullable -> strict.noteMayFail(call, nullable));
             Value result = strict.run(call, call.arguments(), scope, shapes, function::call);
             return evaluator.isReevaluating() && ResultTypes.dependsOnlyOnShape(name)
                     ? strict.deferParts(call, scope, arguments, result)
@@ -342,11 +353,20 @@ final class CallEvaluator {
     private Value nonsensitive(FunctionCall call, Scope scope) {
         Value value = evaluateSoleArgument(call, scope);
         if (OpaqueValues.containsUnknown(value)) {
-            return strict.defer(call, scope, List.of(value));
+            return evaluator.isReevaluating()
+                    ? strict.deferParts(call, scope, List.of(value), revealKnown(value))
+                    : strict.defer(call, scope, List.of(value));
         }
         Value revealed = OpaqueValues.reveal(value);
         evaluator.sensitiveValues().disclosed().add(revealed);
         return revealed;
+    }
+
+    private Value revealKnown(Value value) {
+        Value parts = Values.revealed(strict.partsOrWhole(value));
+        return OpaqueValues.isUnknown(parts)
+                ? Outline.of(parts).unknown()
+                : OpaqueValues.mapElements(parts, this::revealKnown);
     }
 
     private Value isSensitive(FunctionCall call, Scope scope) {

@@ -128,7 +128,13 @@ final class Captures {
         CaptureTree tree = captured.subtree(reference.root());
         if (definition.isPresent() && !(value instanceof Secret)) {
             Source source = sensitiveSource(definition.get());
-            tree.putLeaf(name, new Secret(value, source));
+            tree.putLeaf(
+                    name,
+                    OpaqueValues.origins(List.of(value)).isEmpty()
+                            ? new Secret(value, source)
+                            : new Value.Later(
+                                    new Source("sensitive(" + source.expression() + ")", source.captured()),
+                                    OpaqueValues.origins(List.of(value))));
         } else {
             put(tree, name, value, path.subList(1, path.size()));
         }

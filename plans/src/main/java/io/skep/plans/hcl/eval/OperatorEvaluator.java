@@ -138,7 +138,7 @@ final class OperatorEvaluator {
             return result;
         }
         return OpaqueValues.containsUnknown(result)
-                ? strict.defer(conditional, scope, List.of(result))
+                ? strict.defer(conditional, scope, List.of(result), Outline.ofSensitive(result))
                 : strict.wrapSensitive(conditional, scope, result);
     }
 

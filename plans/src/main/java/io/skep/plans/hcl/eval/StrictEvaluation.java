@@ -68,8 +68,21 @@ final class StrictEvaluation {
             OperandDepth depth,
             Outline result,
             Function<List<Value>, Value> operation) {
-        if (depth == OperandDepth.SHALLOW && operands.stream().anyMatch(this::hasSensitiveParts)) {
-            return applyToParts(node, scope, operands, operation);
+        if (depth == OperandDepth.SHALLOW
+                && (operands.stream().anyMatch(this::hasSensitiveParts)
+                        || (evaluator.isReevaluating()
+                                && operands.stream().anyMatch(Secret.class::isInstance)
+                                && operands.stream().noneMatch(OpaqueValues::isUnknown)
+                                && operands.stream().anyMatch(OpaqueValues::containsUnknown)))) {
+            return applyToParts(
+                    node,
+                    scope,
+                    operands,
+                    operands.stream()
+                            .map(this::partsOrWhole)
+                            .map(Values::revealed)
+                            .toList(),
+                    operation);
         }
         boolean isSensitive = operands.stream()
                 .anyMatch(value ->
@@ -101,19 +114,26 @@ final class StrictEvaluation {
                 Captures.captureSource(evaluator, node, scope),
                 OpaqueValues.origins(operands),
                 evaluator.isReevaluating() ? outline.asPlanned() : outline);
+        if (!evaluator.isReevaluating()) {
+            noteMayFail(node, later);
+        }
+        return later;
+    }
+
+    /** Tells each {@code try} around an expression that it may still fail because of an unknown value. */
+    void noteMayFail(Expression node, Value unknown) {
         watched.stream()
                 .filter(watch -> watch.range().contains(node.range()))
-                .forEach(watch -> watch.deferred().add(later));
-        return later;
+                .forEach(watch -> watch.deferred().add(unknown));
     }
 
     /**
      * Returns the value of an expression, followed by the parts of it that were deferred. One of those may still fail, even if the
-     * value does not need it. Once the plan has been asked, only the value counts, as in Terraform.
+     * value does not need it. Once the plan has been asked, a discarded part no longer counts, as in Terraform.
      */
     List<Value> evaluateWithDeferred(Expression expression, Scope scope) {
         List<Value> parts = new ArrayList<>();
-        watched.add(new Watch(expression.range(), evaluator.isReevaluating() ? new ArrayList<>() : parts));
+        watched.add(new Watch(expression.range(), parts));
         try {
             parts.addFirst(evaluator.evaluateOrThrow(expression, scope));
             return parts;
@@ -141,10 +161,13 @@ final class StrictEvaluation {
     }
 
     /** One new element of a sensitive collection must not make the others unknown, which would replace what uses them. */
-    private Value applyToParts(
-            Expression node, Scope scope, List<Value> operands, Function<List<Value>, Value> operation) {
-        List<Value> parts =
-                operands.stream().map(this::partsOrWhole).map(Values::revealed).toList();
+    Value applyToParts(
+            Expression node,
+            Scope scope,
+            List<Value> operands,
+            List<Value> parts,
+            Function<List<Value>, Value> operation) {
+
         Value result;
         try {
             result = parts.stream().anyMatch(OpaqueValues::isUnknown) ? OpaqueValues.UNKNOWN : operation.apply(parts);

@@ -6,6 +6,7 @@ import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -33,6 +34,28 @@ public final class FutureSecrets {
     /** Returns whether a value has a part that is sensitive, or that is marked or computed from a marked one. */
     public static boolean isOrWillBeSecret(Value value) {
         return OpaqueValues.containsSecret(value) || hasMark(value, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    /**
+     * Returns whether a value has a secret, or is computed from one. A mark counts only if the expression uses the marked value, and does
+     * not disclose it.
+     */
+    public static boolean usesSecret(Value value) {
+        return usesSecret(
+                value, OpaqueValues.origins(List.of(value)), Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static boolean usesSecret(Value value, Set<Value.Origin> used, Set<Value> visited) {
+        return OpaqueValues.leaves(value).anyMatch(leaf -> {
+            if (!(leaf instanceof Later later)) {
+                return OpaqueValues.isSecret(leaf);
+            } else if (later.source().expression().equals(MARKED)) {
+                return used.containsAll(later.origins());
+            }
+            return visited.add(later)
+                    && !later.source().expression().contains("nonsensitive(")
+                    && usesSecret(later.source().captured(), used, visited);
+        });
     }
 
     private static boolean hasMark(Value value, Set<Value> visited) {

@@ -54,7 +54,7 @@ public final class SwarmBackupCommand extends TopologyCommand {
     @Override
     public Integer call() throws Exception {
         return options.run(session ->
-                session.withTopology((_, loaded) -> backUp(session, new SwarmOperationRunner(session, loaded))));
+                session.withCurrentTopology((_, loaded) -> backUp(session, new SwarmOperationRunner(session, loaded))));
     }
 
     private ExitCode backUp(CommandSession session, SwarmOperationRunner runner) throws InterruptedException {

@@ -58,7 +58,7 @@ public final class SwarmRestoreCommand extends TopologyCommand {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((_, loaded) -> restore(session, loaded)));
+        return options.run(session -> session.withCurrentTopology((_, loaded) -> restore(session, loaded)));
     }
 
     private ExitCode restore(CommandSession session, LoadedTopology loaded) throws InterruptedException {

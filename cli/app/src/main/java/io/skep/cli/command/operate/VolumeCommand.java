@@ -49,7 +49,7 @@ public final class VolumeCommand extends CommandGroup {
 
         @Override
         public Integer call() throws Exception {
-            return options.run(session -> session.withTopology((_, loaded) -> {
+            return options.run(session -> session.withCurrentTopology((_, loaded) -> {
                 List<VolumeUsage> volumes = new ArrayList<>();
                 SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
                 Optional<State> state = session.store().load();
@@ -86,7 +86,7 @@ public final class VolumeCommand extends CommandGroup {
 
         @Override
         public Integer call() throws Exception {
-            return options.run(session -> session.withTopology((topology, loaded) -> {
+            return options.run(session -> session.withCurrentTopology((topology, loaded) -> {
                 SwarmOperationRunner runner = new SwarmOperationRunner(session, loaded);
                 Optional<State> state = runner.loadState();
                 if (state.isEmpty()) {

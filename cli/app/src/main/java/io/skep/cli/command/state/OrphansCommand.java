@@ -48,7 +48,7 @@ public final class OrphansCommand extends TopologyCommand {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) ->
+        return options.run(session -> session.withCurrentTopology((topology, loaded) ->
                 runLockingIfNeeded(session, topology, new SwarmOperationRunner(session, loaded))));
     }
 

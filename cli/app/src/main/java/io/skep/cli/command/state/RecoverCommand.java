@@ -14,7 +14,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.SalvageResult;
-import io.skep.plans.hcl.diagnostic.Sources;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +49,12 @@ public final class RecoverCommand extends TopologyCommand {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopology((topology, loaded) -> recover(session, topology, loaded)));
+        return options.run(
+                session -> session.withCurrentTopology((topology, loaded) -> recover(session, topology, loaded)));
     }
 
     private ExitCode recover(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
-        session.reporter().diagnostics(loaded.leftOutWarning(), Sources.NONE);
         BackendStateStore store = session.backend().store();
         try (StateLock _ = options.planning().lock().acquire(store, "recover")) {
             SalvageResult salvaged = generation == null ? store.salvage() : loadGeneration(store, generation);

@@ -142,6 +142,12 @@ public final class Function {
         return body.result(new FunctionArguments(name, converted));
     }
 
+    /** Returns whether the function takes null at a position, and so gives a result for it. */
+    public boolean acceptsNull(int index) {
+        return (index < parameters.size() || variadicParameter != null)
+                && parameterAt(index).type() == ParameterType.NULLABLE;
+    }
+
     private FunctionParameter parameterAt(int index) {
         if (index < parameters.size()) {
             return parameters.get(index);
