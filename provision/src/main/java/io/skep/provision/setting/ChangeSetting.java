@@ -11,6 +11,7 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.step.RestartForSettings;
 import io.skep.provision.resource.OnHostType;
@@ -97,7 +98,7 @@ public record ChangeSetting(
         return kind().equals(CommandSetting.KIND);
     }
 
-    private SettingIntent intent(Phase phase, Entries values, String login, Ownership owner) {
+    private SettingIntent intent(Phase phase, Entries values, boolean sensitive, String login, Ownership owner) {
         Added added = Added.READER.read(values);
         // A claim may have been unknown to the plan.
         List<String> claims = remove ? List.of() : kind().read(address, values).claims();
@@ -107,7 +108,7 @@ public record ChangeSetting(
                 dropped.stream().filter(claim -> !claims.contains(claim)).toList(),
                 added.arriving(),
                 added.containerdWaits() ? Optional.of(List.of()) : added.differs(),
-                SettingObservation.isSensitive(spec),
+                sensitive,
                 login,
                 owner);
     }
@@ -115,7 +116,11 @@ public record ChangeSetting(
     /** Returns what the step would decide if the host stayed as the refresh has read it. */
     SettingChange rehearse(SettingReadings.Reading reading) {
         SettingIntent intent = intent(
-                Phase.PLAN, spec, reading.intent().login(), reading.intent().owner());
+                Phase.PLAN,
+                spec,
+                SettingObservation.isSensitive(spec),
+                reading.intent().login(),
+                reading.intent().owner());
         return SettingChange.decide(kind(), address, spec, remove, reading.facts(), intent);
     }
 
@@ -123,8 +128,10 @@ public record ChangeSetting(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries values = context.resolve(spec);
         Setting setting = kind().read(address, values);
-        SettingIntent intent =
-                intent(Phase.APPLY, values, SettingIntent.loginOf(context.outputs(target())), context.ownership());
+        // Only now is it certain whether a computed value is sensitive.
+        boolean sensitive = OpaqueValues.containsSecret(context.resolveDeferred(spec));
+        SettingIntent intent = intent(
+                Phase.APPLY, values, sensitive, SettingIntent.loginOf(context.outputs(target())), context.ownership());
         if (!remove) {
             validate(values, intent);
         }

@@ -250,6 +250,46 @@ class PartlyUnknownTest {
     }
 
     @Test
+    void an_unknown_element_of_a_sensitive_collection_is_not_taken_for_a_known_one() throws IOException {
+        project.write("m/main.tf", """
+                variable "lists" { sensitive = true }
+                resource "terraform_data" "user" {
+                  triggers_replace = [[for list in var.lists : [for item in list : item]], [for list in var.lists : length(list[*])]]
+                }
+                """).write(LATE + """
+                module "m" {
+                  source = "./m"
+                  lists  = { a = split("-", terraform_data.late.id) }
+                }
+                """).apply();
+
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_secret_that_passes_through_a_new_resource_hides_what_it_replaces() throws IOException {
+        project.environment.put("SKEP_VAR_password", "hunter2hunter2");
+        String service = "service \"db\" {\nimage = \"db:1\"\nenv = { PASSWORD = %s }\n}\n";
+        project.write(HOSTS + service.formatted("\"handmade\"")).apply();
+        project.write(HOSTS + service.formatted("terraform_data.copy.output") + """
+                variable "password" { sensitive = true }
+                resource "terraform_data" "copy" { input = var.password }
+                """);
+
+        assertThat(project.run(0, "plan", "-out=next.plan")).doesNotContain("handmade");
+        project.apply("next.plan");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_mistyped_block_beside_terraform_files_is_an_error() throws IOException {
+        project.write("m/variables.tf", "variable \"a\" { default = 1 }\n").write("m/net.hcl", "netwrok \"n\" {}\n");
+
+        assertThat(project.write(HOSTS + "module \"m\" { source = \"./m\" }\n").run(1, "validate"))
+                .contains("netwrok");
+    }
+
+    @Test
     void a_variable_whose_rule_is_left_out_is_not_used() throws IOException {
         project.write("m/main.tf", """
                 variable "allowed" {}

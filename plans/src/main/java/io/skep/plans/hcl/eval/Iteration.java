@@ -3,6 +3,7 @@ package io.skep.plans.hcl.eval;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -56,7 +57,13 @@ record Iteration(Value key, Value value) {
         String text = source.expression();
         String list = collection instanceof Items ? "(" + text + ")" : "values(" + text + ")";
         String elements = collection instanceof Unique ? "tolist(" + text + ")" : list;
-        Secret element = new Secret(OpaqueValues.reveal(value), new Source(elements + "[" + index + "]", captured));
+        Source selection = new Source(elements + "[" + index + "]", captured);
+        Value element = OpaqueValues.containsUnknown(value)
+                ? new Value.Later(
+                        selection,
+                        OpaqueValues.origins(List.of(collection, captured)),
+                        Outline.ofSensitive(value).asPlanned())
+                : new Secret(OpaqueValues.reveal(value), selection);
         if (collection instanceof Entries) {
             return new Iteration(new Secret(key, new Source("keys(" + text + ")[" + index + "]", captured)), element);
         }

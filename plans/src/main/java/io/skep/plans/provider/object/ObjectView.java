@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Difference;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
@@ -46,11 +47,7 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
                         && OpaqueValues.containsSecret(given.getValue()));
         TreeMap<String, Value> view = new TreeMap<>();
         schema.attributes().forEach((name, attribute) -> {
-            boolean hidden = moved
-                    || specs.stream().anyMatch(spec -> OpaqueValues.containsSecret(spec.get(name)))
-                    || (derived
-                            && attribute.is(Trait.COMPUTED)
-                            && specs.getFirst().get(name) instanceof Nothing);
+            boolean hidden = moved || isHidden(name, derived);
             view.put(name, expose(attribute, ValueSchema.part(object, name), hidden, derived));
         });
         return new Entries(view);
@@ -58,7 +55,18 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
 
     /** Like {@link #of}, but a set with an unknown member is unknown: neither its size nor its order is certain. */
     public Entries forExpressions(Value planned) {
-        return of(withUnknownSets(schema, planned));
+        Entries view = of(withUnknownSets(schema, planned));
+        boolean derived = specs.stream().anyMatch(spec -> givesSecret(schema, spec));
+        TreeMap<String, Value> marked = new TreeMap<>(view.entries());
+        marked.replaceAll((name, value) -> isHidden(name, derived) ? FutureSecrets.mark(value) : value);
+        return new Entries(marked);
+    }
+
+    private boolean isHidden(String name, boolean derived) {
+        return specs.stream().anyMatch(spec -> OpaqueValues.containsSecret(spec.get(name)))
+                || (derived
+                        && schema.part(name).orElseThrow().is(Trait.COMPUTED)
+                        && specs.getFirst().get(name) instanceof Nothing);
     }
 
     private static Value withUnknownSets(ValueSchema schema, Value value) {

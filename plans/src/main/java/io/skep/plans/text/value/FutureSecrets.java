@@ -31,6 +31,13 @@ public final class FutureSecrets {
                 : value;
     }
 
+    /** Returns whether a value is {@link OpaqueValues#UNKNOWN} with the mark. */
+    static boolean isMarkedUnknown(Value value) {
+        return value instanceof Later later
+                && later.origins().isEmpty()
+                && later.source().expression().equals(MARKED);
+    }
+
     /** Returns whether a value has a part that is sensitive, or that is marked or computed from a marked one. */
     public static boolean isOrWillBeSecret(Value value) {
         return OpaqueValues.containsSecret(value) || hasMark(value, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -52,9 +59,8 @@ public final class FutureSecrets {
             } else if (later.source().expression().equals(MARKED)) {
                 return used.containsAll(later.origins());
             }
-            return visited.add(later)
-                    && !later.source().expression().contains("nonsensitive(")
-                    && usesSecret(later.source().captured(), used, visited);
+            boolean discloses = later.source().expression().contains("nonsensitive(");
+            return visited.add(later) && usesSecret(later.source().captured(), discloses ? Set.of() : used, visited);
         });
     }
 

@@ -109,7 +109,7 @@ public final class OpaqueValues {
      * @param whole gives an unknown value that becomes {@code partial} with nothing left unknown
      */
     public static Value withPartsOf(Supplier<Later> whole, Value partial) {
-        if (!anyMatch(partial, UNKNOWN::equals)) {
+        if (!anyMatch(partial, part -> UNKNOWN.equals(part) || FutureSecrets.isMarkedUnknown(part))) {
             return partial;
         }
         Later parent = whole.get();
@@ -126,7 +126,8 @@ public final class OpaqueValues {
                     .mapToObj(index -> withPartsOf(part.apply(Value.Numeric.of(index)), items.get(index)))
                     .toList());
         }
-        return partial instanceof Later unknown ? parent.with(unknown.outline()) : parent;
+        Later computed = partial instanceof Later unknown ? parent.with(unknown.outline()) : parent;
+        return FutureSecrets.isMarkedUnknown(partial) ? FutureSecrets.mark(computed) : computed;
     }
 
     /** Returns one entry of a map. If the map is sensitive as a whole, so is the entry. */

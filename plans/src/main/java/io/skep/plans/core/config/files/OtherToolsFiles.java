@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tells skep's {@code .hcl} files from those of other tools. A name alone seldom decides, because leaving out a file of
@@ -109,7 +111,7 @@ final class OtherToolsFiles {
         return parse(file, false)
                 .map(body -> body.blocks().stream()
                         .filter(block -> !COMMON_BLOCKS.contains(block.type()) && !sharedBlocks.contains(block.type()))
-                        .anyMatch(this::isKnown))
+                        .anyMatch(block -> isKnown(block) || looksMistyped(block)))
                 .orElse(true);
     }
 
@@ -127,6 +129,27 @@ final class OtherToolsFiles {
                         && !body.blocks().isEmpty()
                         && body.blocks().stream().allMatch(this::isKnown))
                 .isPresent();
+    }
+
+    /** Returns whether a block has a lifecycle, or its type is a known one but for one letter or a swap of two. */
+    private boolean looksMistyped(Block block) {
+        String type = block.type();
+        Stream<String> edits = IntStream.rangeClosed(0, type.length()).boxed().flatMap(at -> {
+            String before = type.substring(0, at);
+            String after = type.substring(Math.min(at + 1, type.length()));
+            Stream<String> letters = IntStream.rangeClosed('_', 'z').mapToObj(Character::toString);
+            return Stream.concat(
+                    letters.flatMap(letter -> Stream.of(before + letter + after, before + letter + type.substring(at))),
+                    Stream.of(
+                            before + after,
+                            after.isEmpty() ? type : before + after.charAt(0) + type.charAt(at) + after.substring(1)));
+        });
+        return shapes.shape(type).isEmpty()
+                && block.labels().size() == 1
+                && (!block.body().blocks("lifecycle").isEmpty()
+                        || edits.anyMatch(edit -> shapes.shape(edit)
+                                .filter(shape -> shape.labels() == 1)
+                                .isPresent()));
     }
 
     private boolean isKnown(Block block) {

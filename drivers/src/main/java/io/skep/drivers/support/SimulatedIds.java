@@ -1,4 +1,4 @@
-package io.skep.drivers.simulated;
+package io.skep.drivers.support;
 
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
@@ -6,12 +6,13 @@ import io.skep.plans.text.value.Values;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /** Makes up a simulated host's cloud IDs. A host that stands in for a cloud's host has IDs of that cloud's form. */
 public final class SimulatedIds {
 
     /** The IDs that all hosts have in common. */
-    static final Set<CloudId> SHARED = Set.of(CloudId.ZONE, CloudId.NETWORK_ID, CloudId.SUBNET_ID);
+    public static final Set<CloudId> SHARED = Set.of(CloudId.ZONE, CloudId.NETWORK_ID, CloudId.SUBNET_ID);
 
     /** The setting that names the driver. No topology can set it. */
     private static final String STANDS_IN_FOR = "stands_in_for";
@@ -52,7 +53,7 @@ public final class SimulatedIds {
     }
 
     /** Returns an ID of the machine with this number. */
-    static String of(CloudId id, Entries settings, int machine) {
+    public static String of(CloudId id, Entries settings, int machine) {
         boolean shared = SHARED.contains(id);
         String plain = "simulated-" + id.output().replace("_id", "").replace('_', '-') + (shared ? "" : "-%d");
         String form = FORMS.getOrDefault(Values.textOf(settings, STANDS_IN_FOR).orElse(""), Map.of())
