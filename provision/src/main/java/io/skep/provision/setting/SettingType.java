@@ -169,6 +169,10 @@ public final class SettingType extends OnHostType implements Diffing {
                 .distinct()
                 .map(text ->
                         earlier.with(ObservedSetting.ON_REMOVAL, text.isEmpty() ? Value.NOTHING : Values.text(text)))
+                // The packages that volumes imply have a set of names, which 0.3.0 observed as a list.
+                .map(form -> form.get("names") instanceof Value.Unique(var names)
+                        ? form.with("names", Values.texts(List.copyOf(names)))
+                        : form)
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.kind.PackageSetting;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class SettingTypeTest {
@@ -26,5 +27,11 @@ class SettingTypeTest {
                         FOUND.with("on_removal", Values.text(removal.formatted(", unless another package needs it")))))
                 .contains(FOUND.with("on_removal", Values.text(removal.formatted(""))))
                 .allMatch(form -> form.get("names").equals(FOUND.get("names")));
+    }
+
+    @Test
+    void a_set_of_names_has_the_earlier_form_of_a_list() {
+        assertThat(PACKAGE.earlierForms(FOUND.with("names", new Value.Unique(new TreeSet<>(List.of("a", "b"))))))
+                .containsExactly(FOUND);
     }
 }
