@@ -59,6 +59,8 @@ class PartlyKnownValuesTest {
                 length(merge(local.thing, { size = 1 })) == 3
                 try(local.thing.missing, "none") == "none"
                 !can(local.thing.tags[2])
+                !can(local.text[0])
+                length([for tag in (true ? reverse(local.thing.tags) : local.words) : tag]) == 2
                 """);
     }
 
@@ -86,6 +88,7 @@ class PartlyKnownValuesTest {
                 length(flatten([[{ a = local.text }, { a = "z" }][length(local.words)].a])) == 1
                 length(upper(local.text)[*]) == 1
                 (false ? try(local.text, "none") : 3) == "3"
+                tomap({ a = try(local.text, local.thing.name, "none"), n = 1 }).n == "1"
                 """);
     }
 
@@ -97,6 +100,30 @@ class PartlyKnownValuesTest {
                 length(local.flag ? ["a"] : ["b"]) == 1
                 keys(local.flag ? { a = 1 } : { a = 2 }) == ["a"]
                 """);
+    }
+
+    @Test
+    void a_list_whose_element_type_is_not_known_yet_is_still_converted() throws IOException {
+        project.write("""
+                resource "terraform_data" "numbers" { input = [1, 2] }
+                output "first" { value = jsonencode(true ? reverse(terraform_data.numbers.output) : ["a"]) }
+                output "second" { value = jsonencode(true ? [1] : concat(terraform_data.words.output, [])) }
+                resource "terraform_data" "words" { input = ["a"] }
+                """).apply();
+
+        assertThat(project.run(0, "output", "-raw", "first").strip()).isEqualTo("[\"2\",\"1\"]");
+        assertThat(project.run(0, "output", "-raw", "second").strip()).isEqualTo("[\"1\"]");
+    }
+
+    @Test
+    void a_fallback_that_is_not_needed_runs_no_program(@TempDir Path directory) throws IOException {
+        Path trace = directory.resolve("ran");
+        project.write(UNKNOWN
+                        + "output \"o\" { value = try(local.text, nonsensitive(program(\"/bin/touch\", \"%s\"))) }"
+                                .formatted(trace))
+                .apply();
+
+        assertThat(trace).doesNotExist();
     }
 
     @Test

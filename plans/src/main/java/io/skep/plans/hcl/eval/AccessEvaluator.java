@@ -103,7 +103,13 @@ final class AccessEvaluator {
 
     /** Reading from the shape of an unknown value fails now if reading from the value is certain to fail later. */
     private static Optional<Value> shapeOf(Value source) {
-        return source instanceof Later later ? later.outline().shape() : Optional.empty();
+        if (!(source instanceof Later later)) {
+            return Optional.empty();
+        }
+        Value example = later.outline().example();
+        return Conversions.toText(example).isPresent()
+                ? Optional.of(example)
+                : later.outline().shape();
     }
 
     private static Outline outlineOf(Value source, Value key) {

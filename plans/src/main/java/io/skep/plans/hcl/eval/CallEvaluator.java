@@ -4,7 +4,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
-import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
@@ -58,6 +57,9 @@ final class CallEvaluator {
 
     /** Whether values are being recomputed from sources that were checked when they were created. */
     private final boolean reevaluating;
+
+    /** Whether a fallback of {@code try} is evaluated only for its type, for which no program may run. */
+    private boolean inFallback;
 
     CallEvaluator(Evaluator evaluator, StrictEvaluation strict, boolean reevaluating) {
         this.evaluator = evaluator;
@@ -243,12 +245,18 @@ final class CallEvaluator {
         throw EvaluationFailure.combine(failures);
     }
 
-    /** Any fallback but a literal is left alone until it is needed, because it may run a program. */
+    /** Only a saved expression has all its references at hand, so that evaluating a fallback has no effect on the topology. */
     private Outline outlineOfTry(Value value, List<Expression> fallbacks, Scope scope) {
+        if (!reevaluating) {
+            return Outline.NONE;
+        }
         List<Value> results = new ArrayList<>(List.of(value));
-        for (Expression fallback : fallbacks) {
-            results.add(
-                    fallback instanceof Literal ? evaluator.evaluateOrThrow(fallback, scope) : OpaqueValues.UNKNOWN);
+        boolean outer = inFallback;
+        inFallback = true;
+        try {
+            fallbacks.forEach(fallback -> results.add(evaluator.evaluateIfNeeded(fallback, scope)));
+        } finally {
+            inFallback = outer;
         }
         return Outline.ofAny(results);
     }
@@ -288,6 +296,9 @@ final class CallEvaluator {
     /** Reads a secret from outside the topology, for {@code environment} and {@code program}. */
     private Value readExternal(
             FunctionCall call, Scope scope, java.util.function.Function<List<String>, String> reader) {
+        if (inFallback) {
+            return OpaqueValues.UNKNOWN;
+        }
         List<Value> values = new ArrayList<>();
         List<String> args = new ArrayList<>();
         for (Expression argument : call.arguments()) {

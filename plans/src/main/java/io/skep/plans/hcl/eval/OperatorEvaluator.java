@@ -148,10 +148,7 @@ final class OperatorEvaluator {
                 && (first instanceof Numeric || (OpaqueValues.isEmpty(first) && !(first instanceof Value.Text)))) {
             return first;
         }
-        Outline outline = Outline.ofEither(first, second).asPlanned();
-        return first instanceof Value.Items && second instanceof Value.Items
-                ? outline.shape().orElse(outline.unknown())
-                : outline.unknown();
+        return Outline.ofEither(first, second).asPlanned().asList();
     }
 
     /**
@@ -178,7 +175,14 @@ final class OperatorEvaluator {
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
         Optional<Value> unified = Unification.unifyWith(selected, other);
-        return unified.map(value -> strict.deferParts(conditional, scope, List.of(selected, other), value))
+        // As in Terraform, a tuple that becomes a list shows its length.
+        boolean becomesList = evaluator.isReevaluating()
+                && other instanceof Value.Later
+                && Outline.of(other).example() instanceof Value.Items;
+        return unified.map(value -> becomesList && value instanceof Value.Later later
+                        ? later.outline().asList()
+                        : value)
+                .map(value -> strict.deferParts(conditional, scope, List.of(selected, other), value))
                 .orElseThrow(() -> EvaluationFailure.of(
                         "Inconsistent conditional result types",
                         "The two results must have the same type, but one is " + ValuePrinter.describeType(selected)

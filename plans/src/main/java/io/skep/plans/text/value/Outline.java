@@ -162,13 +162,19 @@ public record Outline(Value example, boolean notNull, boolean planned, Value sen
         return hasShape() ? Optional.of(withUnknownParts()) : Optional.empty();
     }
 
+    /** Returns a list of unknown elements if this is certain to be a list of that length, and otherwise an unknown value. */
+    public Value asList() {
+        return notNull && example instanceof Items ? shape().orElse(unknown()) : unknown();
+    }
+
     private boolean hasShape() {
         return example instanceof Items(var items)
                 ? items.stream().allMatch(Later.class::isInstance)
                 : example instanceof Entries(var entries) && !entries.containsKey(ANY_KEY);
     }
 
-    private Value withUnknownParts() {
+    /** Returns the example with an unknown value for each element, also for one whose type is not certain. */
+    Value withUnknownParts() {
         return OpaqueValues.mapElements(example, part -> ofPart(part).unknown());
     }
 

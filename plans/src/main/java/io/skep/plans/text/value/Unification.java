@@ -77,9 +77,7 @@ public final class Unification {
 
     private static Value example(Value value, Function<Outline, Value> untyped) {
         if (value instanceof Value.Later(var _, var _, Outline outline)) {
-            return outline.hasType()
-                    ? example(outline.shape().orElse(outline.example()), untyped)
-                    : untyped.apply(outline);
+            return outline.hasType() ? example(outline.withUnknownParts(), untyped) : untyped.apply(outline);
         }
         return OpaqueValues.mapElements(value, part -> example(part, untyped));
     }
