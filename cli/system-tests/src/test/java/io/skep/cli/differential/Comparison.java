@@ -12,13 +12,20 @@ record Comparison(
         Stage stage,
         List<Mismatch> mismatches,
         GeneratedConfiguration configuration,
-        Optional<String> target,
+        List<String> options,
         boolean destroys) {
     enum Stage {
         EXIT,
         PLAN,
         STATE,
         FAILED_STATE
+    }
+
+    Optional<String> target() {
+        return options.stream()
+                .filter(option -> option.startsWith("-target="))
+                .map(option -> option.split("=", 2)[1])
+                .findFirst();
     }
 
     /** Returns the actions for an address, if they differ. */

@@ -31,7 +31,7 @@ class GeneratedDifferentialTest {
         Grammar grammar = new Grammar();
         return Stream.of(System.getProperty("skep.seed", "1").split(","))
                 .mapToLong(Long::parseLong)
-                .flatMap(first -> LongStream.range(first, first + Integer.getInteger("skep.runs", 150)))
+                .flatMap(first -> LongStream.range(first, first + Integer.getInteger("skep.runs", 200)))
                 .mapToObj(seed -> dynamicTest("seed " + seed, () -> {
                     Path directory = DIRECTORY.resolve(Long.toString(seed));
                     if (Files.exists(directory)) {

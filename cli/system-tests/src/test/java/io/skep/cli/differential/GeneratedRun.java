@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -46,7 +45,7 @@ final class GeneratedRun {
     private SortedMap<String, Value> state = new TreeMap<>();
 
     private GeneratedConfiguration configuration;
-    private Optional<String> target = Optional.empty();
+    private List<String> currentOptions = List.of();
     private boolean destroys;
 
     private enum Outcome {
@@ -141,10 +140,7 @@ final class GeneratedRun {
         tally.accept("steps");
         options.forEach(option -> tally.accept("option " + option.split("=", 2)[0]));
         configuration = new GeneratedConfiguration(grammar, revisions);
-        target = options.stream()
-                .filter(option -> option.startsWith("-target="))
-                .map(option -> option.split("=", 2)[1])
-                .findFirst();
+        currentOptions = options;
         write();
         List<String> plan = command(options, "plan", "-no-color", "-out=" + Tool.PLAN_FILE);
         Result expected = openTofu.run(plan);
@@ -167,7 +163,7 @@ final class GeneratedRun {
             return apply(options, true);
         }
         // Other actions must still lead to the same state, but what they leave in files may differ.
-        if (target.isEmpty()) {
+        if (options.stream().noneMatch(option -> option.startsWith("-target="))) {
             apply(options, false);
         }
 
@@ -250,7 +246,7 @@ final class GeneratedRun {
     }
 
     private void judge(Stage stage, List<Mismatch> all) {
-        Comparison comparison = new Comparison(stage, all, configuration, target, destroys);
+        Comparison comparison = new Comparison(stage, all, configuration, currentOptions, destroys);
         all.stream()
                 .flatMap(mismatch -> MeantDifference.explaining(mismatch, comparison).stream())
                 .distinct()

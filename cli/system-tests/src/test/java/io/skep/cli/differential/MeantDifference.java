@@ -13,24 +13,30 @@ import java.util.stream.Stream;
 enum MeantDifference {
     /** The comparison of the states then shows that skep was right. */
     MORE_IS_KNOWN,
-    /** OpenTofu changes a resource whose arguments it does not know, although they turn out to stay. */
+    /** OpenTofu changes a resource whose arguments it does not know, although they turn out to stay, and a {@code terraform_data} whose tuple becomes a list. Such a change can trigger others. */
     FEWER_CHANGES,
     MORE_CAN_BE_COUNTED,
+    /** OpenTofu plans a number beside an unknown string, and converts it during apply or, in an output, in the next plan. */
+    CONVERTED_IN_THE_PLAN,
     /** OpenTofu selects whole blocks and modules as the dependencies of a target. */
     TARGET_SELECTS_LESS,
+    TARGET_TAKES_DEPENDENTS_ALONG,
     /** For the same reason, OpenTofu passes {@code create_before_destroy} on to more, but not from what is not targeted. */
     INHERITED_CREATE_BEFORE_DESTROY,
     /** OpenTofu also waits for the instances of a block that go away. */
     READ_WAITS_FOR_LESS,
     /** Without the module's instance, skep has no {@code moved} block for it. */
     DESTROYED_UNDER_OLD_NAME,
-    /** OpenTofu evaluates only the outputs that depend on nothing but the targets. */
+    /** OpenTofu evaluates only the outputs that depend on nothing but the targets, and without other new instances. */
     OUTPUTS_WITH_TARGET,
     OUTPUTS_AFTER_FAILURE,
     /** OpenTofu skips all that depends on the block of a failed instance. The files that fail must still agree. */
     MORE_STEPS_AFTER_FAILURE,
     /** Valid configurations on which OpenTofu itself fails. */
-    OPENTOFU_FAILS;
+    OPENTOFU_FAILS,
+    FORGETS_WHAT_IS_GONE,
+    VALIDATION_BESIDE_TARGET,
+    DESTROY_SKIPS_CONDITIONS;
 
     static Optional<MeantDifference> explaining(Mismatch mismatch, Comparison comparison) {
         return Stream.of(values())
@@ -55,9 +61,16 @@ enum MeantDifference {
                                 || (address.equals("plan") && mismatch.is("(?s).*Rule broken.*", "succeeds")));
             case FEWER_CHANGES ->
                 comparison.mismatches().stream()
-                                .anyMatch(other -> other.address().equals(address) && isKnownArgument(other))
+                                .anyMatch(other -> isKnownArgument(other)
+                                        || (other.place().contains("terraform_data") && other.is("update", "")))
                         && action.filter(found -> found.is("update|read", "") || found.is(".*, .*", "update|"))
                                 .isPresent();
+            case CONVERTED_IN_THE_PLAN ->
+                (stage == Stage.PLAN || mismatch.isOutput())
+                        && knowsMore(asTexts(mismatch.skep()), asTexts(mismatch.openTofu()))
+                        && texts(mismatch.skep()) > texts(mismatch.openTofu());
+            case TARGET_TAKES_DEPENDENTS_ALONG ->
+                comparison.target().isPresent() && comparison.destroys() && mismatch.is("", "delete");
             case INHERITED_CREATE_BEFORE_DESTROY ->
                 !comparison.configuration().setsCreateBeforeDestroy(address)
                         && (mismatch.is("create, delete", "delete, create")
@@ -72,15 +85,28 @@ enum MeantDifference {
             case OUTPUTS_WITH_TARGET ->
                 mismatch.isOutput()
                         && comparison.target().isPresent()
-                        && (stage == Stage.STATE || mismatch.openTofu().equals(Value.NOTHING));
+                        && (stage == Stage.STATE
+                                || mismatch.openTofu().equals(Value.NOTHING)
+                                || comparison.target().get().endsWith("]"));
             case OUTPUTS_AFTER_FAILURE -> mismatch.isOutput() && stage == Stage.FAILED_STATE;
             case MORE_STEPS_AFTER_FAILURE ->
                 stage == Stage.FAILED_STATE
                         && comparison.mismatches().stream()
                                 .noneMatch(other -> other.address().equals(address)
                                         && other.toString().contains("blocked/"));
+            case VALIDATION_BESIDE_TARGET ->
+                comparison.target().isPresent()
+                        && address.equals("plan")
+                        && mismatch.is("succeeds", "(?s).*Invalid value for variable.*Rule\\sbroken.*");
+            case DESTROY_SKIPS_CONDITIONS ->
+                comparison.options().contains("-destroy")
+                        && address.equals("plan")
+                        && mismatch.is("(?s).*Rule broken.*", "succeeds");
+            case FORGETS_WHAT_IS_GONE -> mismatch.is("", "forget");
             case OPENTOFU_FAILS ->
-                mismatch.is("(?s).*(Error: Cycle|no change found for|default value must have the same).*", "succeeds");
+                mismatch.is(
+                        "(?s).*(Error: Cycle|no change found for|inconsistent final plan|default value must have the same).*",
+                        "succeeds");
         };
     }
 
@@ -88,6 +114,16 @@ enum MeantDifference {
         return mismatch.place().matches(".* (input|triggers_replace|content|subject|filename)")
                 && OpaqueValues.leaves(mismatch.openTofu()).anyMatch(Tool.UNKNOWN::equals)
                 && OpaqueValues.leaves(mismatch.skep()).noneMatch(Tool.UNKNOWN::equals);
+    }
+
+    private static Value asTexts(Value value) {
+        return value instanceof Value.Numeric number
+                ? new Value.Text(number.plain())
+                : OpaqueValues.mapElements(value, MeantDifference::asTexts);
+    }
+
+    private static long texts(Value value) {
+        return OpaqueValues.leaves(value).filter(Value.Text.class::isInstance).count();
     }
 
     private static boolean isSameDeletion(Mismatch renamed, Mismatch old) {

@@ -58,8 +58,9 @@ record Mismatch(String place, Value openTofu, Value skep) {
             }
         });
         plan.moves().forEach((address, former) -> {
-            // OpenTofu's plan to destroy starts from a state in which the moves are done.
-            if (!Values.text("delete").equals(facts.get(address + " action"))) {
+            // OpenTofu lists no move of a data source, and plans a destroy from a state in which the moves are done.
+            if (!address.contains("data.local_file.")
+                    && !Values.text("delete").equals(facts.get(address + " action"))) {
                 facts.put(address + " moved from", Values.text(former));
             }
         });
@@ -116,7 +117,7 @@ record Mismatch(String place, Value openTofu, Value skep) {
     private static boolean matches(Value value, String pattern) {
         return value instanceof Text(String text)
                 ? text.matches(pattern)
-                : value.equals(Value.NOTHING) && pattern.isEmpty();
+                : value.equals(Value.NOTHING) && "".matches(pattern);
     }
 
     boolean isOutput() {
