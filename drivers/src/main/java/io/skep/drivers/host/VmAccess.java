@@ -14,6 +14,7 @@ import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -105,7 +106,8 @@ public final class VmAccess {
 
     private static Optional<String> sensitiveSetting(Entries settings) {
         return SHOWN.stream()
-                .filter(name -> OpaqueValues.containsSecret(settings.get(name)))
+                .filter(name ->
+                        OpaqueValues.containsSecret(settings.get(name)) || FutureSecrets.usesMarked(settings.get(name)))
                 .findFirst();
     }
 

@@ -4,7 +4,9 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.provider.object.ConfigValues;
 import io.skep.plans.provider.object.ObjectView;
 import io.skep.plans.provider.protocol.ProviderClient;
+import io.skep.plans.provider.protocol.ProviderClient.Reply;
 import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
 import io.skep.plans.provider.protocol.ValueSchema.Trait;
@@ -139,7 +141,7 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
     private static Value unknownOutput(Entries planned) {
         Value input =
                 new ObjectView(TYPE.block(), List.of()).forExpressions(planned).get(INPUT);
-        return Outline.of(input).orNull().unknown();
+        return Outline.of(input).unknown();
     }
 
     @Override

@@ -137,7 +137,9 @@ final class ObjectPlanner {
             throws RemoteException, InterruptedException {
         ValueSchema schema = session.type().block();
         ObjectView view = session.view(
-                question.spec(), question.stored().map(ResourceState::spec).orElse(Entries.NONE));
+                        question.spec(),
+                        question.stored().map(ResourceState::spec).orElse(Entries.NONE))
+                .after(question.observed() instanceof Observed.Present present ? present.outputs() : Entries.NONE);
         Entries before = view.of(prior.value());
         Reply update = prior.tainted()
                 ? Reply.of(prior.value())
@@ -255,7 +257,8 @@ final class ObjectPlanner {
         }
         return new Decision(
                 change,
-                ProviderType.plannedOutputs(new ObjectView(view.schema(), List.of(question.spec())), planned),
+                ProviderType.plannedOutputs(
+                        new ObjectView(view.schema(), List.of(question.spec()), view.earlier()), planned),
                 change instanceof Change.NoOp
                         ? List.of()
                         : List.of(new ApplyObject(

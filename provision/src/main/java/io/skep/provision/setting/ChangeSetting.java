@@ -129,7 +129,17 @@ public record ChangeSetting(
         Entries values = context.resolve(spec);
         Setting setting = kind().read(address, values);
         // Only now is it certain whether a computed value is sensitive.
-        boolean sensitive = OpaqueValues.containsSecret(context.resolveDeferred(spec));
+        Entries computed = context.resolveDeferred(spec);
+        boolean sensitive = OpaqueValues.containsSecret(computed);
+        computed.entries().forEach((field, value) -> {
+            if (!remove
+                    && OpaqueValues.containsSecret(value)
+                    && !OpaqueValues.containsSecret(spec.get(field))
+                    && !SettingBlock.MAY_BE_SENSITIVE.contains(field)) {
+                throw new UserError(
+                        "\"" + field + "\" has turned out to be sensitive, which it cannot be. Nothing was changed.");
+            }
+        });
         SettingIntent intent = intent(
                 Phase.APPLY, values, sensitive, SettingIntent.loginOf(context.outputs(target())), context.ownership());
         if (!remove) {

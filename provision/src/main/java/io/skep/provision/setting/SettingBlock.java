@@ -29,7 +29,7 @@ import java.util.SortedMap;
 /** The block of one kind of setting. Its resource stands for all hosts until {@link HostSettings} expands it. */
 public final class SettingBlock implements BlockType {
 
-    private static final Set<String> MAY_BE_SENSITIVE =
+    static final Set<String> MAY_BE_SENSITIVE =
             Set.of(SettingKind.CONTENT, SettingKind.CONTENT_BASE64, CommandSetting.ENVIRONMENT);
 
     private final SettingKind kind;

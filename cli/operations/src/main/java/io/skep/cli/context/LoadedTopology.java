@@ -126,7 +126,7 @@ public record LoadedTopology(
         }
         Topology partial = topology.orElseThrow();
         State current = StoredValues.withCurrentData(
-                partial, state.get().orElseGet(() -> State.empty("", partial.name())), context.get());
+                partial, state.get().orElseGet(() -> State.empty("", partial.name())), true, context.get());
         return withValuesOf(() -> Optional.of(current), components);
     }
 

@@ -224,7 +224,10 @@ class PartlyUnknownTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"keys(merge(local.no ? { a = 1 } : null, { b = 2 }))", "try(length(local.no ? [1, 2] : null), 0)"
+            strings = {
+                "keys(merge(local.no ? { a = 1 } : null, { b = 2 }))",
+                "try(length(local.no ? [1, 2] : null), 0)",
+                "length((local.no ? [1, 2] : null)[*])"
             })
     void the_shape_of_a_value_that_may_be_null_decides_nothing(String expression) throws IOException {
         project.write(LATE
@@ -281,12 +284,82 @@ class PartlyUnknownTest {
         project.assertNoChanges();
     }
 
-    @Test
-    void a_mistyped_block_beside_terraform_files_is_an_error() throws IOException {
-        project.write("m/variables.tf", "variable \"a\" { default = 1 }\n").write("m/net.hcl", "netwrok \"n\" {}\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"netwrok \"n\" {}", "resorce \"terraform_data\" \"n\" {}"})
+    void a_mistyped_block_beside_terraform_files_is_an_error(String block) throws IOException {
+        project.write("m/variables.tf", "variable \"a\" { default = 1 }\n").write("m/net.hcl", block + "\n");
 
         assertThat(project.write(HOSTS + "module \"m\" { source = \"./m\" }\n").run(1, "validate"))
-                .contains("netwrok");
+                .contains("Unknown block");
+    }
+
+    @Test
+    void a_secret_stays_hidden_while_an_object_keeps_it() throws IOException {
+        project.environment.put("SKEP_VAR_password", "hunter2hunter2");
+        String topology = """
+                variable "password" { sensitive = true }
+                resource "terraform_data" "a" {
+                  %s
+                }
+                output "kept" { value = terraform_data.a.triggers_replace }
+                """;
+        project.write(topology.formatted("triggers_replace = upper(var.password)"))
+                .apply();
+        project.write(topology.formatted("lifecycle { ignore_changes = [triggers_replace] }") + LATE)
+                .apply();
+
+        assertThat(project.run(0, "plan", "-destroy", "-json") + project.run(0, "output", "-json"))
+                .doesNotContain("HUNTER2");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_secret_beside_an_unknown_value_hides_what_it_replaces_and_applies_from_a_saved_plan() throws IOException {
+        project.environment.put("SKEP_VAR_password", "hunter2hunter2");
+        String service = "service \"db\" {\nimage = \"db:1\"\nenv = { %s }\n}\n";
+        project.write(HOSTS + service.formatted("URL = \"handmade\"")).apply();
+        project.write(
+                HOSTS + LATE + "variable \"password\" { sensitive = true }\n"
+                        + service.formatted(
+                                "URL = \"${var.password}@${terraform_data.late.id}\", FIRST = flatten([[var.password], [terraform_data.late.id]])[0]"));
+
+        assertThat(project.run(0, "plan", "-out=next.plan")).doesNotContain("handmade");
+        project.apply("next.plan");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_command_whose_arguments_turn_out_sensitive_is_not_run() throws IOException {
+        project.write(HOSTS + """
+                resource "random_password" "a" { length = 12 }
+                resource "random_password" "b" { length = 12 }
+                command "c" {
+                  check = ["false"]
+                  run   = ["echo", "${nonsensitive(random_password.a.result)} ${random_password.b.result}"]
+                }
+                """);
+
+        assertThat(project.run(6, "apply", "-auto-approve")).contains("has turned out to be sensitive");
+    }
+
+    @Test
+    void an_address_that_will_be_sensitive_is_refused_before_its_vm_is_created() throws IOException {
+        String topology = """
+                resource "random_password" "root" { length = 12 }
+                resource "terraform_data" "vm" { input = { ip = "127.0.0.1", password = random_password.root.result } }
+                host "vm" {
+                  driver "provider" {
+                    resource = terraform_data.vm
+                    address  = %s
+                  }
+                }
+                """;
+
+        assertThat(project.write(topology.formatted("terraform_data.vm.output.ip"))
+                        .run(8, "plan"))
+                .contains("cannot be sensitive");
+        project.write(topology.formatted("nonsensitive(terraform_data.vm.output.ip)"))
+                .run(0, "plan");
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.skep.plans.resource.CloudId;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -164,6 +165,10 @@ final class StalePlanCheck {
         return switch (value) {
             case Masked secret ->
                 IgnoreChanges.isOutdated(secret)
+                        // One whose expression also reads what apply will produce cannot be computed yet.
+                        || (!OpaqueValues.origins(List.of(secret.source().captured()))
+                                        .isEmpty()
+                                && deferredValues.unmask(value) instanceof Masked)
                         || digests.of(deferredValues.reveal(value)).equals(secret.digest());
             case Entries(var entries) ->
                 entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));

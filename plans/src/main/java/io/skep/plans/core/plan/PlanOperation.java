@@ -60,7 +60,7 @@ public final class PlanOperation {
                     new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
             RepeatedReads reads = new RepeatedReads();
             State state = options.isDestroy() && hasComputedProtection(topology)
-                    ? StoredValues.withCurrentData(topology, loaded, context)
+                    ? StoredValues.withCurrentData(topology, loaded, false, context)
                     : loaded;
             Round round = new PlanRounds(context, planner(state), state, options)
                     .run(topology, current -> refresh(current, state, options, reads));

@@ -36,8 +36,11 @@ public final class StoredValues {
                 : topology;
     }
 
-    /** Returns a state with what the topology's data sources give now. One that cannot be read has no values. */
-    public static State withCurrentData(Topology unplanned, State stored, OperationContext context)
+    /** Returns a state with what the topology's data sources give now.
+     *
+     * @param orStored whether one that cannot be read keeps its stored values, instead of having none
+     */
+    public static State withCurrentData(Topology unplanned, State stored, boolean orStored, OperationContext context)
             throws InterruptedException {
         RepeatedReads reads = new RepeatedReads();
         State state = stored;
@@ -66,7 +69,10 @@ public final class StoredValues {
                                             .orElse(Entries.NONE),
                                     read.get(data.address()) instanceof Observed.Present present
                                             ? present.outputs()
-                                            : Entries.NONE,
+                                            : stored.resource(data.address())
+                                                    .filter(_ -> orStored)
+                                                    .map(ResourceState::outputs)
+                                                    .orElse(Entries.NONE),
                                     data.dependencies())));
             state = new State(stored.lineage(), stored.serial(), stored.topology(), resources, stored.outputs());
         }

@@ -170,7 +170,9 @@ final class CollectionEvaluator {
                 .map(item -> evaluator.evaluateIfNeeded(
                         itemExpression, scope.withValues(Map.of(ExpressionPrinter.SPLAT_ITEM, item))))
                 .toList();
-        return source.shape().isPresent() ? Outline.of(new Items(items)) : Outline.listOf(Outline.ofAny(items));
+        return source.notNull() && source.shape().isPresent()
+                ? Outline.of(new Items(items))
+                : Outline.listOf(Outline.ofAny(items));
     }
 
     private Value wrapResult(

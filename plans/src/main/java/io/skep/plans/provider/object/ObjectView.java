@@ -35,8 +35,25 @@ import java.util.stream.Stream;
  * copy or hash it.
  *
  * @param specs what the block sets now and, if there is one, what it set before
+ * @param earlier the outputs that the object has had so far
  */
-public record ObjectView(ValueSchema schema, List<Entries> specs) {
+public record ObjectView(ValueSchema schema, List<Entries> specs, Entries earlier) {
+
+    public ObjectView(ValueSchema schema, List<Entries> specs) {
+        this(schema, specs, Entries.NONE);
+    }
+
+    /** Returns a view in which what these outputs hide stays hidden while the object has it, unless the block sets it in clear. */
+    public ObjectView after(Entries outputs) {
+        return new ObjectView(schema, specs, outputs);
+    }
+
+    private boolean keepsSecret(String name, ValueSchema attribute, Value object) {
+        return earlier.get(name) instanceof Value.Masked secret
+                && StoredSecret.content(secret).equals(plain(attribute, ValueSchema.part(object, name)))
+                && !StoredSecret.content(secret).equals(specs.getFirst().get(name));
+    }
+
     /** Returns every attribute, with null for those that are not set. */
     public Entries of(Value object) {
         boolean derived = specs.stream().anyMatch(spec -> givesSecret(schema, spec));
@@ -47,7 +64,7 @@ public record ObjectView(ValueSchema schema, List<Entries> specs) {
                         && OpaqueValues.containsSecret(given.getValue()));
         TreeMap<String, Value> view = new TreeMap<>();
         schema.attributes().forEach((name, attribute) -> {
-            boolean hidden = moved || isHidden(name, derived);
+            boolean hidden = moved || isHidden(name, derived) || keepsSecret(name, attribute, object);
             view.put(name, expose(attribute, ValueSchema.part(object, name), hidden, derived));
         });
         return new Entries(view);

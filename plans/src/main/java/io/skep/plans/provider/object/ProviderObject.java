@@ -77,7 +77,7 @@ public record ProviderObject(
                 + ValuePrinter.print(ValueSchema.part(value, "id")));
         return removing(earlier)
                 .overlaidWith(Entries.NONE
-                        .updatedWith(view.of(value))
+                        .updatedWith(view.after(earlier).of(value))
                         .with(
                                 Deciding.OBJECT,
                                 new Masked(digest, StoredSecret.of(stored).source())));

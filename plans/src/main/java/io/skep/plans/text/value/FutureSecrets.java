@@ -38,37 +38,45 @@ public final class FutureSecrets {
                 && later.source().expression().equals(MARKED);
     }
 
-    /** Returns whether a value has a part that is sensitive, or that is marked or computed from a marked one. */
+    /** Returns whether a value has a part that is sensitive, or that is marked or computed from either. */
     public static boolean isOrWillBeSecret(Value value) {
-        return OpaqueValues.containsSecret(value) || hasMark(value, Collections.newSetFromMap(new IdentityHashMap<>()));
+        return hasSecret(value, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    /**
-     * Returns whether a value has a secret, or is computed from one. A mark counts only if the expression uses the marked value, and does
-     * not disclose it.
-     */
+    /** Returns whether a value has a secret, is computed from one, or {@link #usesMarked uses a marked value}. */
     public static boolean usesSecret(Value value) {
-        return usesSecret(
+        return usesMarked(value) || hasUnmarkedSecret(value, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    /** Returns whether a value needs a marked one, and does not disclose it. An expression may capture more than it needs. */
+    public static boolean usesMarked(Value value) {
+        return usesMarked(
                 value, OpaqueValues.origins(List.of(value)), Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    private static boolean usesSecret(Value value, Set<Value.Origin> used, Set<Value> visited) {
-        return OpaqueValues.leaves(value).anyMatch(leaf -> {
-            if (!(leaf instanceof Later later)) {
-                return OpaqueValues.isSecret(leaf);
-            } else if (later.source().expression().equals(MARKED)) {
-                return used.containsAll(later.origins());
-            }
-            boolean discloses = later.source().expression().contains("nonsensitive(");
-            return visited.add(later) && usesSecret(later.source().captured(), discloses ? Set.of() : used, visited);
-        });
-    }
-
-    private static boolean hasMark(Value value, Set<Value> visited) {
+    private static boolean usesMarked(Value value, Set<Value.Origin> used, Set<Value> visited) {
         return OpaqueValues.leaves(value)
                 .anyMatch(leaf -> leaf instanceof Later later
                         && visited.add(later)
                         && (later.source().expression().equals(MARKED)
-                                || hasMark(later.source().captured(), visited)));
+                                ? used.containsAll(later.origins())
+                                : !later.source().expression().contains("nonsensitive(")
+                                        && usesMarked(later.source().captured(), used, visited)));
+    }
+
+    private static boolean hasUnmarkedSecret(Value value, Set<Value> visited) {
+        return OpaqueValues.leaves(value)
+                .anyMatch(leaf -> leaf instanceof Later later
+                        ? visited.add(later)
+                                && !later.source().expression().equals(MARKED)
+                                && hasUnmarkedSecret(later.source().captured(), visited)
+                        : OpaqueValues.isSecret(leaf));
+    }
+
+    private static boolean hasSecret(Value value, Set<Value> visited) {
+        return OpaqueValues.leaves(value)
+                .anyMatch(leaf -> leaf instanceof Later later
+                        ? visited.add(later) && hasSecret(later.source().captured(), visited)
+                        : OpaqueValues.isSecret(leaf));
     }
 }

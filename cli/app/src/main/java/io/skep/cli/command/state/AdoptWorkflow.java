@@ -52,7 +52,7 @@ final class AdoptWorkflow {
     /** Adopts the swarm that runs on the hosts already in the topology. */
     ExitCode adoptFromTopology() throws InterruptedException {
         files.requireAbsent(outputFile);
-        return session.withTopology(this::adopt);
+        return session.withCurrentTopology(this::adopt);
     }
 
     /** Adopts the swarm of the given managers. Its hosts are discovered and written to {@code hosts.hcl} first. */
@@ -64,8 +64,8 @@ final class AdoptWorkflow {
         files.write(HOSTS_FILE, hostWriter.render(hosts));
         ExitCode exitCode = ExitCode.FAILED;
         try {
-            exitCode = session.withTopology((topology, loaded) -> discoverHosts(topology, loaded, hostWriter));
-            exitCode = exitCode == ExitCode.SUCCESS ? session.withTopology(this::adopt) : exitCode;
+            exitCode = session.withCurrentTopology((topology, loaded) -> discoverHosts(topology, loaded, hostWriter));
+            exitCode = exitCode == ExitCode.SUCCESS ? session.withCurrentTopology(this::adopt) : exitCode;
             return exitCode;
         } finally {
             if (exitCode != ExitCode.SUCCESS) {

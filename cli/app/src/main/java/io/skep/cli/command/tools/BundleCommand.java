@@ -79,6 +79,10 @@ public final class BundleCommand extends ChildCommand {
         required.withUnknownImage()
                 .forEach(address ->
                         print("Warning: The image of " + address + " is known only after apply. Add it with -image."));
+        if (topology.get().evaluation().asked()) {
+            print(
+                    "Warning: Values of resources and data sources come from the state. If the next apply changes an image, add it with -image.");
+        }
         SortedSet<String> imageNames = required.withAdditional(images).names();
         Path file = skep().directory().resolve(outputFile);
         BundleManifest manifest = new BundleBuilder(

@@ -145,10 +145,11 @@ final class OtherToolsFiles {
                             after.isEmpty() ? type : before + after.charAt(0) + type.charAt(at) + after.substring(1)));
         });
         return shapes.shape(type).isEmpty()
-                && block.labels().size() == 1
+                && !block.labels().isEmpty()
                 && (!block.body().blocks("lifecycle").isEmpty()
                         || edits.anyMatch(edit -> shapes.shape(edit)
-                                .filter(shape -> shape.labels() == 1)
+                                .filter(shape ->
+                                        shape.labels() == block.labels().size())
                                 .isPresent()));
     }
 
