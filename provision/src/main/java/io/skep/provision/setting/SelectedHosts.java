@@ -138,6 +138,8 @@ final class SelectedHosts {
     private static Value unknown(String host, String output) {
         return Value.Later.of(
                 new Value.Origin(host, output),
-                Outline.like(output.equals("port") ? Values.number(0) : Values.text("")));
+                output.equals("labels")
+                        ? Outline.NONE
+                        : Outline.like(output.equals("port") ? Values.number(0) : Values.text("")));
     }
 }

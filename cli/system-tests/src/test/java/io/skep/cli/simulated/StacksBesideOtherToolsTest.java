@@ -169,12 +169,18 @@ class StacksBesideOtherToolsTest {
             lifecycle { ignore_changes = [environment] }             | 0 | such as env.
             name = "my shop"                                         | 1 | letters, digits
             name = sensitive(file("compose.yaml")) == "" ? "a" : "b" | 1 | ensitive
-            name = host.m.id                                         | 1 | known only after apply
             """)
     void explains_a_wrong_entry_or_name(String attributes, int exit, String message) throws IOException {
         declare(attributes);
 
         assertThat(fleet.runExpecting(exit, "validate")).contains(message);
+    }
+
+    @Test
+    void a_name_that_only_apply_knows_is_refused_by_the_plan() throws IOException {
+        declare("name = host.m.id");
+
+        assertThat(fleet.runExpecting(1, "plan", "-replace=host.m")).contains("known only after apply");
     }
 
     @Test

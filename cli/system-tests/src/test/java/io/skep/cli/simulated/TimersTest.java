@@ -131,7 +131,6 @@ class TimersTest {
             Berlin           | Bonn                                       | time_zone "Europe/Bonn"
             replicated-job   | replicated                                 | schedule is valid only with
             "30 2 * * *"     | null                                       | time_zone requires a schedule
-            "30 2 * * *"     | host.m.address                             | unknown until apply
             version = "27.5" | prune { schedule = "daily" }               | prune.schedule "daily"
             version = "27.5" | prune { unused_for = "0s" }                | at least "1s"
             version = "27.5" | prune { keep = ["a;b"] }                   | an image name
@@ -141,6 +140,14 @@ class TimersTest {
         fleet.edit(from, to);
 
         assertThat(fleet.runExpecting(1, "validate")).contains(error);
+    }
+
+    @Test
+    void a_schedule_that_only_apply_knows_is_refused_by_the_plan() throws IOException {
+        Fleet fleet = new Fleet(directory, JOB);
+        fleet.edit("\"30 2 * * *\"", "host.m.address");
+
+        assertThat(fleet.runExpecting(1, "plan", "-replace=host.m")).contains("unknown until apply");
     }
 
     @Test
