@@ -307,7 +307,11 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         HostSpec spec = HostSpec.of(target.address(), target.spec());
         HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
         try {
-            Site site = Site.of(context, HostSpec.settingsForRefresh(target));
+            Site site = Site.of(
+                    context,
+                    spec.driver().equals(VmReference.DRIVER)
+                            ? VmAccess.forImport(context, target)
+                            : HostSpec.settingsForRefresh(target));
             return Optional.of(Drivers.named(spec.driver())
                     .adopt(site, tag, id)
                     .<Observed>map(host -> observePresent(site, spec, host, true, target))

@@ -1,5 +1,6 @@
 package io.skep.drivers.host;
 
+import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Site;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
@@ -65,6 +66,25 @@ public final class VmAccess {
         return reachable || id.isPresent()
                 ? complete(context, vm.get(), settings, target.outputs()).orElse(stored)
                 : stored;
+    }
+
+    /** Returns the settings of a host to import. Throws {@link ForeignHost} with the reason if they lead to no machine. */
+    static Entries forImport(ReadContext context, RefreshTarget target) throws InterruptedException {
+        Entries settings = forRefresh(context, target);
+        if (HostOutputs.of(settings).id().isPresent()) {
+            return settings;
+        }
+        Address vm = BackingVm.of(settings, Optional.empty()).resource();
+        Optional<String> sensitive = sensitiveSetting(settings);
+        if (idOf(context, vm).isEmpty()) {
+            throw new ForeignHost("its machine, " + vm + ", is not in the state. Import that resource too");
+        } else if (sensitive.isPresent()) {
+            throw new ForeignHost("its " + sensitive.get() + " is sensitive. " + nonsensitiveAdvice());
+        } else if (!hasAddress(settings)) {
+            throw new ForeignHost("its address is empty or not known yet. Check that " + vm + " is running");
+        }
+        throw new ForeignHost("its machine did not boot with its cloud_init, which is new. Import the host with the"
+                + " user and the keys that it has now, and add cloud_init afterward");
     }
 
     /** Returns the site of a step, in which passwords stay secret. */

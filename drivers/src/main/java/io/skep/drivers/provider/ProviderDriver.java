@@ -154,8 +154,13 @@ public final class ProviderDriver implements Driver {
 
     @Override
     public Optional<Found> adopt(Site site, HostTag tag, String id) {
-        throw new ForeignHost(
-                "its machine belongs to a provider. Import that resource instead, and the next apply adopts the host");
+        Optional<Found> found = find(site, tag);
+        if (Settings.READER.read(site.settings()).resource() instanceof Value.Text(String vm)
+                && !id.equals(vm)
+                && found.filter(host -> !host.id().equals(id)).isPresent()) {
+            throw new ForeignHost("the ID of such a host is the address of its machine, which is " + vm);
+        }
+        return found;
     }
 
     @Override

@@ -67,6 +67,7 @@ final class ChangePlanner {
     private final SortedMap<Address, Change> changes = new TreeMap<>();
     private final Map<Address, Entries> specs = new HashMap<>();
     private final SortedMap<Address, Diagnostic> diagnostics = new TreeMap<>();
+    private final Map<Address, Diagnostic> rejectedImports = new HashMap<>();
     private final Set<Address> recreated = new HashSet<>();
     private final Set<Address> unrefreshed = new HashSet<>();
     private final SortedSet<Address> forcedReplacements;
@@ -267,17 +268,23 @@ final class ChangePlanner {
         String id = inputs.importId(address).orElse("");
         return switch (inputs.observed(address, spec)) {
             case Observed.Present(Entries values, var _) -> planExisting(address, spec, values, resource);
-            case Observed.Absent _ -> rejectImport(address, id, "there is no such " + address.kind());
-            case Observed.Foreign(String reason, var _) -> rejectImport(address, id, reason);
-            case Observed.Unreachable(String reason, var _) -> rejectImport(address, id, reason);
+            case Observed.Absent _ -> rejectImport(resource, id, "there is no such " + address.kind());
+            case Observed.Foreign(String reason, var _) -> rejectImport(resource, id, reason);
+            case Observed.Unreachable(String reason, var _) -> rejectImport(resource, id, reason);
         };
     }
 
-    private Change rejectImport(Address address, String id, String reason) {
-        diagnostics.put(
-                address,
-                Diagnostic.error(
+    /** What is read through a resource that cannot be imported only seems to be missing, so it shares that resource's error. */
+    private Change rejectImport(Resource resource, String id, String reason) {
+        Address address = resource.address();
+        Diagnostic error = resource.dependencies().stream()
+                .filter(rejectedImports::containsKey)
+                .findFirst()
+                .map(rejectedImports::get)
+                .orElseGet(() -> Diagnostic.error(
                         "Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + reason + "."));
+        rejectedImports.put(address, error);
+        diagnostics.put(address, error);
         return new Change.NoOp(address);
     }
 

@@ -131,7 +131,9 @@ public final class Planner {
         if (evaluation.stream().noneMatch(Diagnostic::isError)) {
             diagnostics.addAll(ofWhole);
         }
-        filter(changePlanner.diagnostics(), selected).values().forEach(diagnostics::add);
+        filter(changePlanner.diagnostics(), selected).values().stream()
+                .distinct()
+                .forEach(diagnostics::add);
         Provisioners.check(
                         topology.directives(),
                         filter(changePlanner.changes(), selected).values())
