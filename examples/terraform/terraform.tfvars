@@ -1,0 +1,2 @@
+name  = "swarm"
+image = "swarm-vm:1"
