@@ -8,6 +8,7 @@ import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.text.value.NameSuggester;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class CommandLines {
             skep.usage(err);
             return ExitCode.FAILED.number();
         }
-        command.ifPresent(name -> TerraformEnvironment.warnings(name, context.environment())
+        command.ifPresent(name -> TerraformEnvironment.warnings(name, context.environment(), directoryOf(arguments))
                 .forEach(warning -> context.err().println("Warning: " + warning)));
         try {
             return skep.execute(arguments.toArray(String[]::new));
@@ -54,6 +55,19 @@ public final class CommandLines {
         } finally {
             skep.<SkepCommand>getCommand().stopProviders();
         }
+    }
+
+    /** Returns the value of {@code -chdir}, which is needed before the arguments are parsed. */
+    private static Path directoryOf(List<String> args) {
+        String directory = "";
+        for (int index = 0; index < indexOfCommand(args); index++) {
+            if (args.get(index).equals("--chdir")) {
+                directory = args.get(index + 1);
+            } else if (args.get(index).startsWith("--chdir=")) {
+                directory = args.get(index).substring("--chdir=".length());
+            }
+        }
+        return Path.of(directory).toAbsolutePath();
     }
 
     /** Rewrites {@code help plan}, which other tools accept, to {@code plan --help}. */

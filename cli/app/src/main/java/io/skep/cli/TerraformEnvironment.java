@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import io.skep.plans.core.config.files.TerraformRoot;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +24,13 @@ final class TerraformEnvironment {
     private TerraformEnvironment() {}
 
     /** Returns the warnings for a command. They name variables and never show values. */
-    static List<String> warnings(String command, Map<String, String> environment) {
+    static List<String> warnings(String command, Map<String, String> environment, Path directory) {
         if (UNAFFECTED_COMMANDS.contains(command)) {
             return List.of();
         }
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("TF_") && isSet(name, environment))
+                .filter(name -> !name.startsWith("TF_VAR_") || !TerraformRoot.isEnabledIn(directory))
                 .sorted()
                 .flatMap(name ->
                         adviceFor(name, command, environment)

@@ -1,6 +1,7 @@
 package io.skep.plans.files;
 
 import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.config.files.TerraformRoot;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.LocalDirectory;
 import java.nio.file.Path;
@@ -16,13 +17,14 @@ public final class TerraformVariableFiles {
 
     /**
      * Returns a warning for each such file that was not passed with {@code -var-file}. Returns none if the directory
-     * has {@code .tf} files, because the variable files then belong to Terraform.
+     * has {@code .tf} files, because the variable files then belong to Terraform, or if the topology loads them.
      */
     public static List<Diagnostic> warnings(Path directory, List<VariableInput> inputs) {
         List<String> names = LocalDirectory.list(directory).stream()
                 .map(file -> file.getFileName().toString())
                 .toList();
-        if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
+        if (names.stream().anyMatch(name -> name.endsWith(".tf"))
+                || (names.stream().anyMatch(AUTOMATIC.asMatchPredicate()) && TerraformRoot.isEnabledIn(directory))) {
             return List.of();
         }
         return names.stream()

@@ -178,7 +178,7 @@ public record LoadedTopology(
         });
         SortedMap<String, String> sources = new TreeMap<>();
         files().stream()
-                .filter(file -> file.name().endsWith(".hcl") || file.name().startsWith("topology."))
+                .filter(file -> file.name().endsWith(".hcl") || !file.name().contains("/"))
                 .forEach(file -> sources.put(file.name(), file.text()));
         return new LoadedTopology(
                 Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),

@@ -61,6 +61,10 @@ final class AccessEvaluator {
                 && resolveRoot(name, range, scope) instanceof Root.Group group) {
             return resolveMember(group, access, scope, Optional.empty());
         }
+        Optional<Value> part = NestedParts.evaluate(evaluator, access, scope, Optional.empty());
+        if (part.isPresent()) {
+            return part.get();
+        }
         Value source = evaluateSource(access.source(), scope, new Text(access.name()));
         if (source instanceof Entries entries && entries.entries().containsKey(access.name())) {
             return entries.get(access.name());
@@ -128,7 +132,8 @@ final class AccessEvaluator {
                 && resolveRoot(name, range, scope) instanceof Root.Group group) {
             return resolveMember(group, access, scope, Optional.of(key));
         }
-        return evaluator.evaluateOrThrow(source, scope);
+        return NestedParts.evaluate(evaluator, source, scope, Optional.of(key))
+                .orElseGet(() -> evaluator.evaluateOrThrow(source, scope));
     }
 
     private static Value resolveMember(Root.Group group, GetAttribute access, Scope scope, Optional<Value> key) {

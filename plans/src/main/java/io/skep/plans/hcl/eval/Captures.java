@@ -90,12 +90,35 @@ final class Captures {
         if (root == null) {
             throw AccessEvaluator.unknownName(reference.root(), reference.node().range(), scope);
         }
+        if (captureNestedParts(reference)) {
+            return;
+        }
         List<String> path = resolvePath(reference);
         switch (root) {
             case Root.Plain(Value value) -> put(captured, reference.root(), value, path);
             case Root.Group group when path.isEmpty() -> captured.putLeaf(reference.root(), group.whole());
             case Root.Group group -> captureMember(group, reference, path);
         }
+    }
+
+    /** Captures the resources of modules that a reference names, and returns whether there are any. */
+    private boolean captureNestedParts(Reference reference) {
+        List<Optional<String>> path = NestedParts.path(
+                reference.traversal(),
+                key -> ReferenceFinder.usesNoBoundName(key, reference.boundNames())
+                        ? NestedParts.text(evaluator.evaluateIfNeeded(key, scope))
+                        : Optional.empty());
+        Map<List<String>, Value> parts = NestedParts.readBy(reference.traversal(), path, scope);
+        parts.forEach((steps, value) -> put(
+                captured,
+                NestedParts.capturedName(steps),
+                value,
+                path.stream()
+                        .skip(steps.size())
+                        .takeWhile(Optional::isPresent)
+                        .flatMap(Optional::stream)
+                        .toList()));
+        return !parts.isEmpty();
     }
 
     /**
@@ -147,7 +170,7 @@ final class Captures {
     private Source sensitiveSource(Root.Definition definition) {
         Captures inner = new Captures(evaluator, definition.scope());
         for (Reference reference : ReferenceFinder.findAll(definition.expression())) {
-            inner.capture(new Reference(reference.root(), reference.path(), true, reference.inTry(), reference.node()));
+            inner.capture(reference.asSensitive());
         }
         ReferenceFinder.scan(definition.expression()).providerCalls().forEach(inner::captureProvider);
         return new Source(ExpressionPrinter.print(definition.expression()), inner.captured.toEntries());

@@ -33,8 +33,22 @@ public final class ReferenceFinder {
      * @param inSensitive whether the reference is inside a call of {@code sensitive}
      * @param inTry whether the reference is inside a call of {@code try} or {@code can}, where it may fail
      * @param node the part of the expression that consists of the root and {@link #names}
+     * @param traversal the root with all of its steps
+     * @param boundNames the loop variables and splat elements that are bound around it
      */
-    public record Reference(String root, List<PathStep> path, boolean inSensitive, boolean inTry, Expression node) {
+    public record Reference(
+            String root,
+            List<PathStep> path,
+            boolean inSensitive,
+            boolean inTry,
+            Expression node,
+            Expression traversal,
+            Set<String> boundNames) {
+
+        /** Returns the same reference as if it were inside a call of {@code sensitive}. */
+        Reference asSensitive() {
+            return new Reference(root, path, true, inTry, node, traversal, boundNames);
+        }
 
         /** Returns the attributes and literal keys that follow the root, up to the first computed key. */
         public List<String> names() {
@@ -150,7 +164,7 @@ public final class ReferenceFinder {
         }
     }
 
-    private static boolean usesNoBoundName(Expression expression, Set<String> boundNames) {
+    static boolean usesNoBoundName(Expression expression, Set<String> boundNames) {
         return boundNames.isEmpty()
                 || findAll(expression).stream().noneMatch(reference -> boundNames.contains(reference.root()));
     }
@@ -199,11 +213,11 @@ public final class ReferenceFinder {
                     prefix = current;
                 }
                 case Variable variable -> {
-                    addReference(variable.name(), path, prefix, boundNames, inSensitive);
+                    addReference(variable.name(), path, prefix, expression, boundNames, inSensitive);
                     return;
                 }
                 case SplatItem _ -> {
-                    addReference(ExpressionPrinter.SPLAT_ITEM, path, prefix, boundNames, inSensitive);
+                    addReference(ExpressionPrinter.SPLAT_ITEM, path, prefix, expression, boundNames, inSensitive);
                     return;
                 }
                 default -> {
@@ -215,11 +229,17 @@ public final class ReferenceFinder {
     }
 
     private void addReference(
-            String root, List<PathStep> reversedPath, Expression node, Set<String> boundNames, boolean inSensitive) {
+            String root,
+            List<PathStep> reversedPath,
+            Expression node,
+            Expression traversal,
+            Set<String> boundNames,
+            boolean inSensitive) {
         if (!boundNames.contains(root)) {
             List<PathStep> path = new ArrayList<>(reversedPath);
             Collections.reverse(path);
-            references.add(new Reference(root, List.copyOf(path), inSensitive, tryDepth > 0, node));
+            references.add(
+                    new Reference(root, List.copyOf(path), inSensitive, tryDepth > 0, node, traversal, boundNames));
         }
     }
 

@@ -4,6 +4,7 @@ import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.diff.UnifiedDiff;
+import io.skep.plans.core.config.files.TerraformRoot;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.UserError;
@@ -97,7 +98,10 @@ public final class FmtCommand extends ChildCommand {
         if (topologyFiles == null) {
             TopologyReader reader = new TopologyReader(
                     skep().context().components().get().blocks(), skep().environment(), new Diagnostics());
-            reader.readModules(skep().directory());
+            // Terraform formats its own files, and those of the modules that they call.
+            if (!TerraformRoot.isEnabledIn(skep().directory())) {
+                reader.readModules(skep().directory());
+            }
             topologyFiles = reader.files().stream()
                     .map(read -> skep().directory().resolve(read.name()).normalize())
                     .collect(Collectors.toSet());

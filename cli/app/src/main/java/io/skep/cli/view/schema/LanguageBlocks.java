@@ -5,6 +5,7 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.core.config.blocks.SkepBlockReader;
 import io.skep.plans.expiry.Expiry;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -133,7 +134,11 @@ final class LanguageBlocks {
                         optional(
                                 Expiry.EXPIRES_AFTER,
                                 new Type.Duration(),
-                                "How long after the first apply the cluster expires."))
+                                "How long after the first apply the cluster expires."),
+                        optional(
+                                SkepBlockReader.TERRAFORM_FILES,
+                                BOOL,
+                                "Whether to read the directory's .tf and .tfvars files and TF_VAR_name too. Default: false."))
                 .withBlock("state", false, false, state);
     }
 }

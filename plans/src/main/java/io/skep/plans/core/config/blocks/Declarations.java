@@ -41,11 +41,13 @@ public final class Declarations {
     private final SortedMap<String, Block> checks = new TreeMap<>();
     private final List<Block> ephemerals = new ArrayList<>();
     private final ProviderDeclarations providers;
+    private final boolean isTerraformRoot;
     private final Diagnostics diagnostics;
 
     public Declarations(List<BlockType> types, List<Document> documents, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
-        this.providers = new ProviderDeclarations(diagnostics);
+        this.isTerraformRoot = documents.stream().anyMatch(SkepBlockReader::readsTerraformFiles);
+        this.providers = new ProviderDeclarations(isTerraformRoot, diagnostics);
         types.forEach(type -> this.types.put(type.name(), type));
         documents.forEach(document -> collect(document.body()));
         locals.values().forEach(local -> BareNumbers.warnAboutLostSpelling(local.expression(), diagnostics::add));
@@ -67,6 +69,11 @@ public final class Declarations {
                 .flatMap(block ->
                         Stream.of("sensitive", "ephemeral").flatMap(name -> block.body().attribute(name).stream()))
                 .anyMatch(flag -> !(flag.expression() instanceof Literal.Bool literal) || literal.value());
+    }
+
+    /** Returns whether the {@code skep} block adds Terraform's files and variables to the root module. */
+    public boolean isTerraformRoot() {
+        return isTerraformRoot;
     }
 
     public SortedMap<String, Block> variables() {

@@ -51,12 +51,14 @@ public final class ProviderDeclarations {
     /** A {@code resource} or {@code data} block, and the provider configuration that it names, as {@code aws} or {@code aws.west}. */
     public record Use(String type, String provider, Block block) {}
 
+    private final boolean isTerraformRoot;
     private final Diagnostics diagnostics;
     private final SortedMap<String, Requirement> requirements = new TreeMap<>();
     private final SortedMap<String, Block> configurations = new TreeMap<>();
     private final SortedMap<String, Use> uses = new TreeMap<>();
 
-    ProviderDeclarations(Diagnostics diagnostics) {
+    ProviderDeclarations(boolean isTerraformRoot, Diagnostics diagnostics) {
+        this.isTerraformRoot = isTerraformRoot;
         this.diagnostics = diagnostics;
     }
 
@@ -143,7 +145,7 @@ public final class ProviderDeclarations {
                                 "Unexpected block",
                                 "Write " + inner.type() + " = { ... } with an equals sign.",
                                 inner.header()));
-            } else if (!nested.type().equals("provider_meta")) { // It only names the module in a user agent.
+            } else if (!isIgnored(nested)) {
                 refuse(nested.type(), nested.header());
             }
         }
@@ -176,6 +178,14 @@ public final class ProviderDeclarations {
         } catch (UserError e) {
             diagnostics.error("Invalid provider requirement", String.valueOf(e.getMessage()), attribute.range());
         }
+    }
+
+    /** {@code provider_meta} only names the module in a user agent. The others say how Terraform keeps its own state. */
+    private boolean isIgnored(Block setting) {
+        return setting.type().equals("provider_meta")
+                || (isTerraformRoot
+                        && setting.header().isInTerraformFile()
+                        && Set.of("backend", "cloud", "encryption").contains(setting.type()));
     }
 
     private static String literal(Expression expression) {

@@ -8,6 +8,7 @@ import io.skep.plans.expiry.Expiry;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.text.SourceRange;
@@ -24,6 +25,9 @@ import java.util.regex.Pattern;
 
 /** Reads the attributes of the {@code skep} block: the topology's name, which defaults to its directory's, and its expiry. */
 public final class SkepBlockReader {
+
+    /** The setting that adds Terraform's files to the root module. It decides what is read, so it must be a literal. */
+    public static final String TERRAFORM_FILES = "terraform_files";
 
     private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
 
@@ -45,8 +49,9 @@ public final class SkepBlockReader {
 
     /** Returns the topology's declared name, or else the name of its directory. */
     public StateSettings.BareName name(Path directory) {
-        skepBlocks.forEach(
-                block -> AllowedNames.check(block, Set.of("name", Expiry.EXPIRES_AFTER), Set.of("state"), evaluation));
+        skepBlocks.forEach(block -> AllowedNames.check(
+                block, Set.of("name", Expiry.EXPIRES_AFTER, TERRAFORM_FILES), Set.of("state"), evaluation));
+        skepBlocks.forEach(block -> block.body().attribute(TERRAFORM_FILES).ifPresent(this::checkTerraformFiles));
         Optional<String> declared = skepBlocks.stream()
                 .flatMap(block -> block.body().attribute("name").stream())
                 .findFirst()
@@ -62,6 +67,25 @@ public final class SkepBlockReader {
                     }
                 });
         return new StateSettings.BareName(declared.orElseGet(() -> nameOfDirectory(directory)), declared.isPresent());
+    }
+
+    /** Returns whether a file sets {@link #TERRAFORM_FILES}. */
+    public static boolean readsTerraformFiles(Document document) {
+        return document.source().name().endsWith(".hcl")
+                && document.body().blocks("skep").stream()
+                        .flatMap(block -> block.body().attribute(TERRAFORM_FILES).stream())
+                        .anyMatch(setting -> setting.expression() instanceof Literal.Bool flag && flag.value());
+    }
+
+    private void checkTerraformFiles(AttributeSyntax setting) {
+        if (!(setting.expression() instanceof Literal.Bool)
+                || !setting.range().file().endsWith(".hcl")) {
+            evaluation.report(Diagnostic.error(
+                    "Invalid attribute",
+                    "\"" + TERRAFORM_FILES
+                            + "\" decides which files are read, so it must be a literal true or false in a .hcl file.",
+                    setting.expression().range()));
+        }
     }
 
     /** Derives a valid topology name from the name of a directory. */

@@ -35,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -218,6 +219,8 @@ final class BlockInstances {
             diagnostics.forEach(evaluation::report);
             valid &= decoded.isPresent() && complete.get() && !diagnostics.hasErrors();
             TreeSet<Address> dependencies = new TreeSet<>(iteration.dependencies());
+            decoded.filter(_ -> type.kind().equals(Kinds.HOST))
+                    .ifPresent(values -> keepNamedInModules(dependencies, values));
             dependencies.addAll(body.dependencies());
             decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
             dependencies.addAll(explicitDependencies);
@@ -242,6 +245,22 @@ final class BlockInstances {
                 .collect(Collectors.toSet());
         if (!named.isEmpty()) {
             dependencies.removeIf(dependency -> dependency.is(Kinds.HOST) && !named.contains(dependency));
+        }
+    }
+
+    /**
+     * With {@code count = length(module.node)}, each host would depend on the VMs of all instances of the module, so every
+     * VM would wait for every drain. So a host that names resources in modules keeps only these of its repetition's.
+     */
+    private void keepNamedInModules(SortedSet<Address> ofRepetition, DecodedBody body) {
+        Predicate<Address> isInModule = address -> !address.module().equals(location.path())
+                && (Kinds.isProviderResource(address.kind()) || address.is(Kinds.DATA));
+        Set<Address> named = OpaqueValues.origins(List.of(body.values())).stream()
+                .map(origin -> Address.parse(origin.resource()))
+                .filter(isInModule)
+                .collect(Collectors.toSet());
+        if (!named.isEmpty()) {
+            ofRepetition.removeIf(isInModule.and(dependency -> !named.contains(dependency)));
         }
     }
 

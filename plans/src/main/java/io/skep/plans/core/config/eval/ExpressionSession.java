@@ -5,14 +5,17 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.DiagnosticValue;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.NestingGroup;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +105,16 @@ public final class ExpressionSession {
      * Wraps a {@link Root.Group} and passes each member through a resolver, which replaces unknown values that have since
      * become known.
      */
-    private record ResolvingGroup(Root.Group delegate, UnaryOperator<Value> resolver) implements Root.Group {
+    private record ResolvingGroup(Root.Group delegate, UnaryOperator<Value> resolver) implements NestingGroup {
+
+        @Override
+        public Map<List<String>, Value> parts(List<Optional<String>> path, SourceRange range) {
+            Map<List<String>, Value> parts = new LinkedHashMap<>();
+            if (delegate instanceof NestingGroup group) {
+                group.parts(path, range).forEach((steps, part) -> parts.put(steps, resolver.apply(part)));
+            }
+            return parts;
+        }
 
         @Override
         public String noun() {

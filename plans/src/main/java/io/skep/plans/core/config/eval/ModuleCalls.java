@@ -21,6 +21,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,6 +145,21 @@ final class ModuleCalls {
                 yield new Entries(byKey);
             }
         };
+    }
+
+    /**
+     * Returns the instance with a key, or all if there is no key, by the steps that select them: the key, or none if the
+     * module is not repeated.
+     */
+    Map<List<String>, ModuleEvaluation> instances(Optional<String> key) {
+        Map<List<String>, ModuleEvaluation> selected = new LinkedHashMap<>();
+        for (ModuleInstance call : calls.get()) {
+            Optional<String> own = call.address().unquotedKey();
+            if (own.isEmpty() || key.isEmpty() || own.equals(key)) {
+                selected.put(own.stream().toList(), call.module());
+            }
+        }
+        return selected;
     }
 
     private Optional<List<ModuleInstance>> instantiate() {

@@ -109,6 +109,19 @@ final class ModuleEvaluation {
         return shared.types();
     }
 
+    SortedMap<String, ModuleCalls> modules() {
+        return modules;
+    }
+
+    boolean hasOutput(String name) {
+        return outputs.containsKey(name);
+    }
+
+    /** Returns the {@code resource} blocks of a type, by name. */
+    Map<String, BlockInstances> providerResources(String type) {
+        return Kinds.isProviderResource(type) ? blocks.getOrDefault(type, new TreeMap<>()) : Map.of();
+    }
+
     /** Creates the evaluation of a child module. */
     ModuleEvaluation createChild(
             ModuleLocation childLocation, Declarations childDeclarations, Map<String, VariableValue> variableValues) {
@@ -243,7 +256,7 @@ final class ModuleEvaluation {
                 kind,
                 kind.equals(Kinds.DATA)
                         ? new ModuleProviders.DataSources(blocksByName)
-                        : new BlockGroup<>(kind, blocksByName, BlockInstances::referenceValue)));
+                        : new BlockGroup(kind, blocksByName)));
         roots.put("terraform", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
         if (!declarations.ephemerals().isEmpty()) {
             roots.put("ephemeral", ephemerals);
@@ -257,13 +270,13 @@ final class ModuleEvaluation {
             blocks.put(type.name(), blocksByName);
             BlockInstances singleton = blocksByName.get(Declarations.SINGLETON_NAME);
             if (type.hasLabel()) {
-                roots.put(type.name(), new BlockGroup<>(type.name(), blocksByName, BlockInstances::referenceValue));
+                roots.put(type.name(), new BlockGroup(type.name(), blocksByName));
             } else if (singleton != null) {
                 roots.put(type.name(), new SingletonBlock(type.name(), singleton));
             }
         }
         declarations.modules().forEach((name, block) -> modules.put(name, new ModuleCalls(block, this, evaluation)));
-        roots.put("module", new BlockGroup<>("module", modules, ModuleCalls::referenceValue));
+        roots.put("module", new ModuleGroup(modules));
         roots.put(
                 "var",
                 new ValueGroup(
@@ -314,12 +327,10 @@ final class ModuleEvaluation {
     }
 
     /**
-     * Binds the name of a block type, such as {@code host}, or the name {@code module} in expressions. The members of the
+     * Binds the name of a block type, such as {@code host}, in expressions. The members of the
      * group are the blocks by name. Referencing one adds a dependency on its resources.
      */
-    private record BlockGroup<B>(
-            String noun, SortedMap<String, B> blocks, BiFunction<B, Optional<Value>, Value> reference)
-            implements Root.Group {
+    private record BlockGroup(String noun, SortedMap<String, BlockInstances> blocks) implements Root.Group {
 
         @Override
         public Collection<String> members() {
@@ -328,13 +339,13 @@ final class ModuleEvaluation {
 
         @Override
         public Optional<Value> member(String name, Optional<Value> accessedKey) {
-            return Optional.ofNullable(blocks.get(name)).map(block -> reference.apply(block, accessedKey));
+            return Optional.ofNullable(blocks.get(name)).map(block -> block.referenceValue(accessedKey));
         }
 
         @Override
         public Value whole() {
             TreeMap<String, Value> values = new TreeMap<>();
-            blocks.forEach((name, block) -> values.put(name, reference.apply(block, Optional.empty())));
+            blocks.forEach((name, block) -> values.put(name, block.referenceValue(Optional.empty())));
             return new Entries(values);
         }
     }

@@ -102,6 +102,16 @@ final class OtherToolsFiles {
                 : own;
     }
 
+    /**
+     * Returns whether a file has a block that a topology may have. Beside a Terraform root module, any other file is
+     * another tool's, such as a Vault policy or a backend's settings.
+     */
+    boolean hasTopologyBlock(Path file) {
+        return parse(file, false)
+                .map(body -> body.blocks().stream().anyMatch(block -> isKnown(block) || looksMistyped(block)))
+                .orElse(true);
+    }
+
     private static Predicate<Path> named(Pattern names) {
         return file -> names.matcher(String.valueOf(file.getFileName())).matches();
     }

@@ -53,7 +53,7 @@ public final class TopologyFiles {
                     "The directory " + fileOrDirectory + " contains no *.hcl file, topology.yaml or topology.json."
                             + (list(fileOrDirectory).stream()
                                             .anyMatch(file -> name(file).endsWith(".tf"))
-                                    ? " skep reads *.tf files only in a module. Rename them to *.hcl, or name their directory in a module block."
+                                    ? " To take over the Terraform configuration in it, run `skep adopt -terraform=.`."
                                     : "")));
         }
         return sources;
@@ -75,13 +75,15 @@ public final class TopologyFiles {
 
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
-        List<Path> hcl = new OtherToolsFiles(TopologyShapes.of(types))
-                .removeFrom(
-                        files.stream()
-                                .filter(file -> name(file).endsWith(".hcl"))
-                                .toList(),
-                        !prefix.isEmpty()
-                                && files.stream().anyMatch(file -> name(file).endsWith(".tf")));
+        boolean hasTerraformFiles = files.stream().anyMatch(file -> name(file).endsWith(".tf"));
+        boolean isTerraformRoot = prefix.isEmpty() && hasTerraformFiles && TerraformRoot.isEnabledIn(directory);
+        OtherToolsFiles others = new OtherToolsFiles(TopologyShapes.of(types));
+        List<Path> hcl = others.removeFrom(
+                files.stream()
+                        .filter(file -> name(file).endsWith(".hcl"))
+                        .filter(file -> !isTerraformRoot || others.hasTopologyBlock(file))
+                        .toList(),
+                !prefix.isEmpty() && hasTerraformFiles);
         List<Path> singleFiles = files.stream()
                 .filter(file -> SINGLE_FILE_NAMES.contains(name(file)))
                 .toList();
@@ -95,9 +97,9 @@ public final class TopologyFiles {
         }
         // Beside a topology or a module of skep's, such files belong to Terraform.
         boolean isTerraformModule = !prefix.isEmpty() && hcl.isEmpty() && singleFiles.isEmpty();
-        return (isTerraformModule
-                        ? terraformFiles(files, prefix).stream()
-                        : Stream.concat(hcl.stream(), singleFiles.stream()))
+        List<Path> terraform = isTerraformModule || isTerraformRoot ? terraformFiles(files, prefix) : List.of();
+        return Stream.of(terraform, hcl, singleFiles)
+                .flatMap(List::stream)
                 .flatMap(file -> readAndKeep(file, prefix + name(file)).stream())
                 .toList();
     }
@@ -117,6 +119,19 @@ public final class TopologyFiles {
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
     List<Path> variableFiles(Path directory) {
         return selectVariableFiles(list(directory));
+    }
+
+    /** Like {@link #variableFiles}, for those of Terraform. */
+    List<Path> terraformVariableFiles(Path directory) {
+        return TerraformRoot.selectVariableFiles(list(directory));
+    }
+
+    /** Reads every {@code .hcl} file of a directory, whichever tool it belongs to. */
+    List<SourceFile> readAllHcl(Path directory) {
+        return list(directory).stream()
+                .filter(file -> name(file).endsWith(".hcl"))
+                .flatMap(file -> decode(file, name(file)).stream())
+                .toList();
     }
 
     /** Reads a file. Reports an error and returns empty if it cannot be read. */

@@ -27,11 +27,13 @@ import java.util.TreeMap;
 
 /**
  * Collects the values provided for variables, from lowest to highest precedence: the environment, {@code
- * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order.
+ * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order. With
+ * {@link TerraformRoot}, Terraform's environment variables come just below skep's, and so do its files.
  */
 public final class VariableValueCollector {
 
     private static final String ENVIRONMENT_PREFIX = "SKEP_VAR_";
+    private static final String TERRAFORM_PREFIX = "TF_VAR_";
 
     private final Set<String> declaredNames;
     private final TopologyFiles files;
@@ -39,18 +41,29 @@ public final class VariableValueCollector {
     private final Map<String, VariableValue> values = new TreeMap<>();
 
     private final boolean mayBeSensitive;
+    private final boolean isTerraformRoot;
 
     /** Creates a collector that assumes that the variable files contain sensitive values. */
     public VariableValueCollector(Set<String> declaredNames, TopologyFiles files, Diagnostics diagnostics) {
-        this(declaredNames, true, files, diagnostics);
+        this(declaredNames, true, false, files, diagnostics);
     }
 
     public VariableValueCollector(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
-        this(declarations.variables().keySet(), declarations.hasSensitiveVariable(), files, diagnostics);
+        this(
+                declarations.variables().keySet(),
+                declarations.hasSensitiveVariable(),
+                declarations.isTerraformRoot(),
+                files,
+                diagnostics);
     }
 
     private VariableValueCollector(
-            Set<String> declaredNames, boolean mayBeSensitive, TopologyFiles files, Diagnostics diagnostics) {
+            Set<String> declaredNames,
+            boolean mayBeSensitive,
+            boolean isTerraformRoot,
+            TopologyFiles files,
+            Diagnostics diagnostics) {
+        this.isTerraformRoot = isTerraformRoot;
         this.declaredNames = declaredNames;
         this.mayBeSensitive = mayBeSensitive;
         this.files = files;
@@ -62,17 +75,32 @@ public final class VariableValueCollector {
     }
 
     public void addEnvironment(Map<String, String> environment) {
+        if (isTerraformRoot) {
+            addEnvironment(environment, TERRAFORM_PREFIX);
+        }
+        addEnvironment(environment, ENVIRONMENT_PREFIX);
+    }
+
+    private void addEnvironment(Map<String, String> environment, String prefix) {
         for (String name : declaredNames) {
-            String text = environment.get(ENVIRONMENT_PREFIX + name);
+            String text = environment.get(prefix + name);
             if (text != null) {
-                values.put(name, new VariableValue.Raw(text, ENVIRONMENT_PREFIX + name));
+                values.put(name, new VariableValue.Raw(text, prefix + name));
             }
         }
     }
 
     /** Adds the automatically loaded variable files of a directory. */
     public void addDirectory(Path directory) {
+        addTerraformFiles(directory);
         files.variableFiles(directory).forEach(this::addFile);
+    }
+
+    /** Adds the variable files of a directory that Terraform loads automatically, if the topology reads those. */
+    public void addTerraformFiles(Path directory) {
+        if (isTerraformRoot) {
+            files.terraformVariableFiles(directory).forEach(this::addFile);
+        }
     }
 
     public void addInputs(Collection<VariableInput> inputs) {
@@ -165,8 +193,11 @@ public final class VariableValueCollector {
             values.put(name, variableValue);
             return;
         }
-        Diagnostic diagnostic =
-                Diagnostic.error("Unknown variable", "There is no variable named \"" + name + "\".", range);
-        diagnostics.add(diagnostic.suggesting(name, declaredNames));
+        Diagnostic diagnostic = Diagnostic.error(
+                        "Unknown variable", "There is no variable named \"" + name + "\".", range)
+                .suggesting(name, declaredNames);
+        // Terraform only warns, so one file may serve several configurations.
+        boolean isTolerated = isTerraformRoot && range.file().matches(".*\\.tfvars(\\.json)?");
+        diagnostics.add(isTolerated ? diagnostic.asWarning() : diagnostic);
     }
 }

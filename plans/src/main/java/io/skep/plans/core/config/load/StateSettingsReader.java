@@ -66,6 +66,8 @@ public final class StateSettingsReader {
             Collection<VariableInput> inputs) {
         List<SourceFile> documents = new TreeMap<>(sources)
                 .entrySet().stream()
+                        // A module's variable must not stand in for the root module's of the same name.
+                        .filter(source -> !source.getKey().contains("/"))
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
                         .toList();
         return readSettings(directory, documents, savedValues, inputs, false);
@@ -89,12 +91,12 @@ public final class StateSettingsReader {
                         .toList(),
                 ignoredDiagnostics);
         VariableValueCollector valueCollector = new VariableValueCollector(
-                declarations.variables().keySet(),
-                new TopologyFiles(new ArrayList<>(), ignoredDiagnostics),
-                ignoredDiagnostics);
+                declarations, new TopologyFiles(new ArrayList<>(), ignoredDiagnostics), ignoredDiagnostics);
         valueCollector.addEnvironment(environment);
         if (loadVariableFiles) {
             valueCollector.addDirectory(directory);
+        } else {
+            valueCollector.addTerraformFiles(directory);
         }
         valueCollector.addInputs(inputs);
         Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());

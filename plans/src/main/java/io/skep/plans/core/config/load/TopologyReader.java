@@ -207,7 +207,7 @@ public final class TopologyReader {
                 directory,
                 documents,
                 declarations,
-                collectVariableValues(declarations, savedValues, inputs),
+                collectVariableValues(directory, declarations, savedValues, inputs),
                 modules,
                 sources);
     }
@@ -223,7 +223,7 @@ public final class TopologyReader {
             Map<String, Value> savedValues,
             Collection<VariableInput> inputs) {
         Declarations declarations = parseDeclarations(filesIn("", registerSources(sources)));
-        Map<String, VariableValue> variableValues = collectVariableValues(declarations, savedValues, inputs);
+        Map<String, VariableValue> variableValues = collectVariableValues(directory, declarations, savedValues, inputs);
         EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
         TreeMap<String, Value> plaintext = new TreeMap<>();
@@ -356,10 +356,14 @@ public final class TopologyReader {
     }
 
     private Map<String, VariableValue> collectVariableValues(
-            Declarations declarations, Map<String, Value> savedValues, Collection<VariableInput> inputs) {
+            Path directory,
+            Declarations declarations,
+            Map<String, Value> savedValues,
+            Collection<VariableInput> inputs) {
         VariableValueCollector valueCollector =
                 new VariableValueCollector(declarations, new TopologyFiles(types, files, diagnostics), diagnostics);
         valueCollector.addEnvironment(environment);
+        valueCollector.addTerraformFiles(directory);
         valueCollector.addInputs(inputs);
         Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());
         savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));

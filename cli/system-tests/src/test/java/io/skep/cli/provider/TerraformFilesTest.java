@@ -1,0 +1,90 @@
+package io.skep.cli.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.components.Components;
+import io.skep.plans.provider.FakeCloudProvider;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Terraform root module under {@code terraform_files}. */
+class TerraformFilesTest {
+    private final FakeCloudProvider provider = new FakeCloudProvider(Fate.NONE);
+    private ProviderProject project;
+
+    @BeforeEach
+    void createProject(@TempDir Path directory) throws IOException {
+        project = new ProviderProject(directory, Components.real().with(provider));
+        project.write("skep.hcl", "skep {\n  name            = \"shop\"\n  terraform_files = true\n}\n");
+    }
+
+    @Test
+    void the_files_are_read_only_with_the_setting() throws IOException {
+        project.write("main.tf", """
+                terraform {
+                  backend "s3" { bucket = "old" }
+                }
+                resource "fake_object" "www" {name="www"}
+                """);
+        project.write("vault-policy.hcl", "path \"secret/*\" {\n  capabilities = [\"read\"]\n}\n");
+        assertThat(project.run(0, "validate")).contains("1 provider resource");
+        project.run(0, "fmt", "-check");
+
+        Files.delete(project.directory.resolve("vault-policy.hcl"));
+        assertThat(project.write("skep.hcl", "skep { terraform_files = false }").run(0, "validate"))
+                .contains("no resources");
+        assertThat(project.write("skep.hcl", "skep { terraform_files = 1 == 1 }")
+                        .run(1, "validate"))
+                .contains("a literal true or false");
+        Files.delete(project.directory.resolve("skep.hcl"));
+        assertThat(project.run(1, "validate")).contains("skep adopt -terraform=.");
+    }
+
+    @Test
+    void variables_have_terraforms_precedence_below_skeps_equivalents() throws IOException {
+        StringBuilder variables = new StringBuilder();
+        for (String name : List.of("a", "b", "c", "d", "e", "f")) {
+            variables.append("variable \"" + name + "\" {}\n");
+            project.environment.put("TF_VAR_" + name, "1");
+            if (!name.equals("a")) {
+                project.environment.put("SKEP_VAR_" + name, "2");
+            }
+        }
+        project.write("main.tf", variables + "output \"all\" { value = join(\"\", values(var)) }")
+                .write("terraform.tfvars", "c = 3\nd = 3\ne = 3\nf = 3\nunused = 3")
+                .write("terraform.tfvars.json", "{\"d\": 4, \"e\": 4, \"f\": 4}")
+                .write("a.auto.tfvars", "e = 5\nf = 5")
+                .write("skep.skepvars", "f = 6");
+
+        assertThat(project.apply())
+                .contains("123456", "Warning: Unknown variable")
+                .doesNotContain("ignores", "not loaded");
+    }
+
+    @Test
+    void a_saved_plan_reads_its_sensitive_variables_again() throws IOException {
+        project.environment.put("TF_VAR_second", "from-the-environment");
+        project.write("terraform.tfvars", "first = \"from-the-file\"").write("main.tf", """
+                variable "first" { sensitive = true }
+                variable "second" { sensitive = true }
+                """);
+        project.write("swarm.hcl", """
+                host "a" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                swarm {}
+                secret "both" { value = "${var.first}${var.second}" }
+                """);
+        project.run(0, "plan", "-out=next.plan");
+        assertThat(project.run(0, "apply", "next.plan")).doesNotContain("from-the");
+        project.assertNoChanges();
+    }
+}
