@@ -3,6 +3,7 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.FakeFleetCli.Result;
+import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,5 +83,26 @@ class InitProvidersTest {
         cli.write("main.hcl", "terraform {\n  required_providers {\n");
 
         assertThat(run(1, "init")).contains("main.hcl");
+    }
+
+    @Test
+    void what_terraform_installed_is_used_if_the_lock_file_vouches_for_it() throws IOException {
+        cli.write("main.hcl", "resource \"dns_a_record_set\" \"www\" {}\n");
+        run(0, "init");
+        String lock = Files.readString(cli.file(LOCK)).replace("  hashes", "  constraints = \">= 1\"\n  hashes");
+        cli.write(LOCK, lock).setEnvironment("SKEP_PLUGIN_DIR", "");
+        Path cached = root.resolve("mirror/registry.opentofu.org/hashicorp/dns/1.0.0");
+        Path installed =
+                Files.createDirectories(cli.file(".terraform/providers/registry.opentofu.org/hashicorp/dns/1.0.0"));
+        for (String platform : LocalDirectory.subdirectoryNames(cached)) {
+            Files.createSymbolicLink(installed.resolve(platform), cached.resolve(platform));
+        }
+
+        assertThat(run(0, "init")).contains("Using hashicorp/dns 1.0.0 from .terraform/providers");
+        assertThat(cli.file(LOCK)).hasContent(lock);
+
+        cli.write(LOCK, lock.replace("h1:", "h1:other"));
+        assertThat(run(1, "init")).contains("Installing hashicorp/dns 1.0.0");
+        assertThat(run(1, "validate")).contains("is not installed");
     }
 }

@@ -316,4 +316,22 @@ class RegistryModulesTest {
 
         assertInstalls("green");
     }
+
+    @Test
+    void a_terraform_root_keeps_the_version_and_the_path_that_terraform_installed() throws IOException {
+        String module = "thing \"a\" { color = \"%s in ${path.module}\" }\n";
+        registry.publish(PAINT, "1.1.0", Map.of("main.hcl", module.formatted("green")));
+        registry.publish(PAINT, "1.2.0", Map.of("main.hcl", module.formatted("blue")));
+        Files.createDirectories(cli.file(".terraform/modules/m"));
+        cli.write(".terraform/modules/m/main.hcl", module.formatted("green"))
+                .write(".terraform/modules/modules.json", """
+                        {"Modules": [{"Key": "", "Source": "", "Dir": "."}, {"Key": "m", "Version": "1.1.0",
+                          "Source": "registry.terraform.io/team/paint/any", "Dir": ".terraform/modules/m"}]}
+                        """)
+                .write("skep.hcl", "skep { terraform_files = true }");
+
+        assertInstalls("green in .terraform/modules/m");
+        succeed("init", "-upgrade");
+        assertThat(succeed("plan")).contains("blue in .skep/modules/");
+    }
 }

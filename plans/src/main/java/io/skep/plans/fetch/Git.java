@@ -121,6 +121,11 @@ final class Git {
         return Optional.of(commit);
     }
 
+    /** Returns the commit that the directory, a clone that another program made, has checked out. */
+    String head() throws IOException {
+        return require("--git-dir=.git", "rev-parse", "--verify", "HEAD").strip();
+    }
+
     private static String withoutSuffix(String revision) {
         return revision.replaceFirst("[~^].*", "");
     }

@@ -1,6 +1,7 @@
 package io.skep.plans.fetch;
 
 import io.skep.plans.core.config.files.ReferencedFiles;
+import io.skep.plans.core.config.files.TerraformRoot;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.source.GitSource;
 import io.skep.plans.core.config.source.ModuleCache;
@@ -9,6 +10,7 @@ import io.skep.plans.core.config.source.ModuleLock.Pin;
 import io.skep.plans.core.config.source.ModuleSources;
 import io.skep.plans.core.config.source.RegistrySource;
 import io.skep.plans.core.config.source.RemoteSource;
+import io.skep.plans.core.config.source.TerraformModules;
 import io.skep.plans.core.format.PinPolicy;
 import io.skep.plans.core.format.SourceFileWriter;
 import io.skep.plans.failure.NextStep;
@@ -156,20 +158,32 @@ public final class ModuleInstaller {
 
     private String fetchCommit(GitSource source, Optional<String> pin, Path files) throws IOException {
         Git git = new Git(source, files, environment);
-        String id = pin.isPresent() ? pin.get() : git.resolve();
+        Optional<Path> clone =
+                pin.isEmpty() ? terraformModules().flatMap(modules -> modules.cloneOf(source)) : Optional.empty();
+        Optional<String> chosen =
+                clone.isPresent() ? Optional.of(new Git(source, clone.get(), environment).head()) : pin;
+        String id = chosen.isPresent() ? chosen.get() : git.resolve();
         if (cache.isIntact(id)) {
             return id;
         }
         String commit = git.checkOut(id)
-                .orElseThrow(() -> pin.isEmpty()
+                .orElseThrow(() -> chosen.isEmpty()
                         ? noCommit(source)
                         : new UserError(
-                                source.repository() + " no longer has the commit " + id + " that " + ModuleLock.FILE
-                                        + " pins. Its history was rewritten, or a tag was moved."
+                                source.repository() + " no longer has the commit " + id + " that "
+                                        + (pin.isEmpty() ? "Terraform installed" : ModuleLock.FILE + " pins")
+                                        + ". Its history was rewritten, or a tag was moved."
                                         + " Review what the ref names now before you upgrade to it.",
                                 NextStep.skep("init", "-upgrade")));
         cache.add(commit, files);
         return commit;
+    }
+
+    /** A first pin is what Terraform installed, because a newer module might change the objects that skep takes over. */
+    private Optional<TerraformModules> terraformModules() {
+        return policy != PinPolicy.UPGRADE && TerraformRoot.isEnabledIn(directory)
+                ? Optional.of(TerraformModules.read(directory))
+                : Optional.empty();
     }
 
     private static UserError noCommit(GitSource source) {
@@ -184,7 +198,9 @@ public final class ModuleInstaller {
             registry = ModuleRegistry.discover(source.host(), environment, progress);
             registries.put(source.host(), registry);
         }
-        String version = kept.isPresent() ? kept.get().version() : registry.newest(source.path(), source.versions());
+        Optional<String> chosen =
+                kept.map(Pin::version).or(() -> terraformModules().flatMap(modules -> modules.version(source)));
+        String version = chosen.isPresent() ? chosen.get() : registry.newest(source.path(), source.versions());
         String release = source.path() + " " + version;
         String subdirectory = download(registry.locate(source.path(), version), files, release);
         Pin pin = new Pin(ModuleCache.contentId(files), version, subdirectory);

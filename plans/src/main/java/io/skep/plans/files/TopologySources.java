@@ -59,7 +59,7 @@ public final class TopologySources implements Sources {
     }
 
     private static Document parse(SourceFile file) {
-        return file.name().endsWith(".hcl") || file.name().endsWith(".tf")
+        return file.name().matches(".*\\.(hcl|tf|tofu)")
                 ? HclSyntax.parseHcl(file, new Diagnostics())
                 : new Document(file, new Body(List.of(), List.of(), file.range(0, 0)));
     }

@@ -31,7 +31,15 @@ public record SourceRange(String file, SourcePosition start, SourcePosition end)
 
     /** Returns whether this is in one of Terraform's files, which may be published and so cannot be edited. */
     public boolean isInTerraformFile() {
-        return file.endsWith(".tf");
+        return isTerraformFile(file);
+    }
+
+    /** Returns whether a file's name is that of a Terraform or OpenTofu configuration, in either syntax. */
+    public static boolean isTerraformFile(String name) {
+        return name.endsWith(".tf")
+                || name.endsWith(".tofu")
+                || name.endsWith(".tf.json")
+                || name.endsWith(".tofu.json");
     }
 
     /** Returns the start as {@code file:line:column}, which editors and terminals turn into a link. */

@@ -227,7 +227,7 @@ class ProviderPlanningTest {
                 "main.tf | ephemeral \"fake_object\" \"a\" {} | does not support ephemeral",
                 "main.tf | data \"terraform_remote_state\" \"a\" {} | does not support terraform_remote_state",
                 "main.tf | provider \"fake\" { for_each = {} } | does not support for_each in a provider block",
-                "override.tf | locals {} | such as m/override.tf",
+                "override.tf | variable \"a\" {} | No other file declares variable \"a\"",
                 "main.tf | resource \"fake_objet\" \"a\" {} | Did you mean \"fake_object\"?",
                 "main.tf | resource \"fake_object\" \"a\" {} | requires the attribute \"name\"",
                 "main.tf | resource \"fake_object\" \"a\" { name = [] } | \"name\" must be of type string",

@@ -87,4 +87,108 @@ class TerraformFilesTest {
         assertThat(project.run(0, "apply", "next.plan")).doesNotContain("from-the");
         project.assertNoChanges();
     }
+
+    @Test
+    void override_files_are_merged_and_tofu_files_hide_their_twins() throws IOException {
+        project.write("main.tf", """
+                variable "name" {
+                  type    = string
+                  default = "base"
+                }
+                locals {
+                  kept    = "kept"
+                  changed = "base"
+                }
+                resource "fake_object" "www" {
+                  name  = var.name
+                  value = "base"
+                  lifecycle { prevent_destroy = true }
+                }
+                """)
+                .write("a_override.tf", "variable \"name\" { default = \"first\" }\nlocals { changed = \"changed\" }")
+                .write("override.tf.json", """
+                        {"variable": {"name": {"default": "last"}},
+                         "resource": {"fake_object": {"www": {
+                           "value": "${local.kept}-${local.changed}", "lifecycle": {"create_before_destroy": true}}}}}
+                        """)
+                .write("backend.tf.json", "{\"terraform\": {\"backend\": {\"local\": {}}}}")
+                .write("outputs.tf", "not valid")
+                .write(
+                        "outputs.tofu",
+                        "output \"all\" { value = \"${fake_object.www.name}-${fake_object.www.value}\" }");
+
+        project.run(0, "plan", "-out=next.plan");
+        assertThat(project.run(0, "apply", "next.plan")).contains("last-kept-changed");
+        assertThat(project.run(1, "plan", "-destroy")).contains("prevent_destroy");
+    }
+
+    @Test
+    void older_forms_and_skeps_own_words_work() throws IOException {
+        project.write("modules/data/main.tf", """
+                variable "host" {}
+                resource "fake_object" "module" { name = "${var.host}:${path.module}" }
+                output "swarm" { value = fake_object.module.name }
+                """);
+        project.write("main.tf", """
+                provider "fake" {
+                  alias   = "west"
+                  version = ">= 0.0.1"
+                }
+                variable "skep" {
+                  type    = "string"
+                  default = "a"
+                }
+                resource "fake_object" "data" {
+                  count    = "1"
+                  provider = "fake.west"
+                  name     = "${var.skep}:${path.root}:${path.module}:${terraform.workspace}"
+                  lifecycle { ignore_changes = ["value"] }
+                }
+                module "data" {
+                  source     = "./modules/data/"
+                  host       = join("", [for host in fake_object.data.*.name : host])
+                  depends_on = ["fake_object.data", resource.fake_object.data]
+                }
+                output "service" { value = "${module.data.swarm} ${resource.fake_object.data.0.id}" }
+                """);
+        project.write("policy.hcl", """
+                policy "workspace" {
+                  condition     = terraform.workspace == "default"
+                  error_message = "Wrong workspace."
+                }
+                """);
+
+        assertThat(project.apply()).contains("a:.:.:default:modules/data id1");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void remote_state_gets_one_error_that_names_the_edit() throws IOException {
+        project.write("main.tf", """
+                data "terraform_remote_state" "net" { backend = "local" }
+                output "id" { value = data.terraform_remote_state.net.outputs.id }
+                """);
+        assertThat(project.run(1, "validate")).contains("write var.OUTPUT").containsOnlyOnce("Error:");
+    }
+
+    @Test
+    void a_password_is_imported_unseen() throws IOException {
+        project = new ProviderProject(project.directory, Components.real());
+        project.environment.put("SKEP_STATE_PASSPHRASE", "nine-slow-barges-on-the-canal");
+        project.environment.put("TF_VAR_password", "amber7walnut3kite");
+        project.write("main.tf", """
+                variable "password" { sensitive = true }
+                resource "random_password" "db" { length = 17 }
+                import {
+                  to = random_password.db
+                  id = var.password
+                }
+                output "same" { value = nonsensitive(random_password.db.result == var.password) }
+                """);
+
+        assertThat(project.run(0, "plan", "-out=next.plan")).contains("imported from \"(sensitive value)\"");
+        assertThat(project.run(0, "show", "-json", "next.plan")).doesNotContain("amber7");
+        assertThat(project.run(0, "apply", "next.plan")).contains("same = true").doesNotContain("amber7");
+        project.assertNoChanges();
+    }
 }

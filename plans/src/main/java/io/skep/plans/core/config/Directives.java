@@ -75,9 +75,18 @@ public record Directives(
      * An {@code import} block: brings an existing resource under management. {@code id} identifies it in the format of
      * its resource type.
      */
-    public record Import(String id, String location) {
+    public record Import(String id, boolean isSensitive, String location) {
         /** Starts an ID that stands for the identity of a provider's object. The attributes follow in JSON. */
         public static final String IDENTITY = "identity=";
+
+        public Import(String id, String location) {
+            this(id, false, location);
+        }
+
+        /** Returns the ID as plans and messages give it. A password is imported by its value. */
+        public String shownId() {
+            return isSensitive ? "(sensitive value)" : id;
+        }
     }
 
     /** A {@code provisioner} of a block. skep runs none, so it refuses a change for which Terraform would. */

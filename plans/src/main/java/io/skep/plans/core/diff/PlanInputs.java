@@ -131,11 +131,11 @@ public record PlanInputs(
 
     /**
      * Returns the ID under which a resource is to be imported. Empty if it is already in the state or no import is
-     * requested.
+     * requested. A sensitive ID is hidden.
      */
     public Optional<String> importId(Address address) {
         return options.isDestroy() || stored(address).isPresent()
                 ? Optional.empty()
-                : Optional.ofNullable(directives.imports().get(address)).map(Directives.Import::id);
+                : Optional.ofNullable(directives.imports().get(address)).map(Directives.Import::shownId);
     }
 }

@@ -348,7 +348,7 @@ public final class Planner {
             if (!topology.resources().containsKey(address)) {
                 diagnostics.add(Diagnostic.error(
                                 "Import target is not declared",
-                                "Cannot import \"" + importBlock.id() + "\" as " + address + " ("
+                                "Cannot import \"" + importBlock.shownId() + "\" as " + address + " ("
                                         + importBlock.location() + "), because the topology declares no such resource.")
                         .withHint("Add a block with the resource's desired configuration."));
             }

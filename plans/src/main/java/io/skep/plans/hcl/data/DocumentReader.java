@@ -70,7 +70,7 @@ public final class DocumentReader {
     /** Parses a source file in the syntax that its extension indicates. */
     public Optional<Document> read(SourceFile source) {
         String name = source.name().toLowerCase(Locale.ROOT);
-        if (name.endsWith(".hcl") || name.endsWith(".tf")) {
+        if (name.endsWith(".hcl") || name.endsWith(".tf") || name.endsWith(".tofu")) {
             return Optional.of(HclSyntax.parseHcl(source, diagnostics));
         }
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {

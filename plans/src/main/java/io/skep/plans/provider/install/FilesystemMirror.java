@@ -1,11 +1,13 @@
 package io.skep.plans.provider.install;
 
+import io.skep.plans.provider.install.ProviderLock.Pin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 record FilesystemMirror(List<Path> directories) {
 
     static final String VARIABLE = "SKEP_PLUGIN_DIR";
+    static final String OF_TERRAFORM = ".terraform/providers";
 
     static FilesystemMirror of(Path topologyDirectory, Map<String, String> environment) {
         return new FilesystemMirror(
@@ -21,6 +24,21 @@ record FilesystemMirror(List<Path> directories) {
                         .filter(name -> !name.isEmpty())
                         .map(name -> topologyDirectory.resolve(name).toAbsolutePath())
                         .toList());
+    }
+
+    /** Returns where {@code tofu init} and {@code terraform init} install providers, which has the same layout. */
+    static FilesystemMirror ofTerraform(Path topologyDirectory) {
+        return new FilesystemMirror(
+                List.of(topologyDirectory.resolve(OF_TERRAFORM).toAbsolutePath()));
+    }
+
+    /** Returns a build for which the lock file vouches. One without checksums vouches for none. */
+    Optional<UnpackedPackage> locked(ProviderSource source, Pin pin, PackageCache cache) throws IOException {
+        return pin.hashes().isEmpty()
+                ? Optional.empty()
+                : builds(new ProviderRelease(source, pin.version()), cache).stream()
+                        .filter(build -> build.matches(pin.hashes()))
+                        .findFirst();
     }
 
     /** Returns the zips and directories for this platform by version, each list in the order of the mirror's directories. */

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /**
  * Selects and downloads providers, so that {@link ProviderPackages} finds them, and records them in the lock file. That file
  * changes only if every provider was installed, and never loses a block. The network is used only for what is neither in
- * the filesystem mirror, nor locked and cached.
+ * the filesystem mirror, nor locked and cached or installed by Terraform.
  */
 public final class ProviderInstaller {
 
@@ -128,6 +128,14 @@ public final class ProviderInstaller {
         ProviderVersion version = select(source, constraint, previous);
         ProviderRelease release = new ProviderRelease(source, version);
         Optional<Pin> locked = previous.filter(pin -> pin.version().equals(version));
+        if (locked.isPresent()
+                && policy != PinPolicy.UPGRADE
+                && FilesystemMirror.ofTerraform(directory)
+                        .locked(source, locked.get(), cache)
+                        .isPresent()) {
+            progress.accept("Using " + release + " from " + FilesystemMirror.OF_TERRAFORM);
+            return locked.get(); // The lock file stays as Terraform wrote it.
+        }
         Obtained obtained = obtain(release, locked);
         Optional<Pin> kept = locked.filter(pin -> obtained.build().matches(pin.hashes()));
         List<String> hashes = new ArrayList<>(obtained.checksums());

@@ -52,6 +52,13 @@ public final class ProviderPackages {
                 builds.addAll(mirror.builds(release, cache));
                 builds.addAll(cache.builds(release));
             }
+            if (pin.isPresent()
+                    && builds.stream()
+                            .noneMatch(build -> build.matches(pin.get().hashes()))) {
+                FilesystemMirror.ofTerraform(directory)
+                        .locked(source, pin.get(), cache)
+                        .ifPresent(builds::add);
+            }
             if (builds.isEmpty()) {
                 String wanted = version.map(String::valueOf).orElse(constraint.toString());
                 throw new UserError(

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A semantic version. The pre-release and the build metadata are empty, or include their {@code -} and {@code +}. */
-record ProviderVersion(long major, long minor, long patch, String preRelease, String metadata)
+public record ProviderVersion(long major, long minor, long patch, String preRelease, String metadata)
         implements Comparable<ProviderVersion> {
 
     private static final Pattern SYNTAX =
@@ -24,7 +24,7 @@ record ProviderVersion(long major, long minor, long patch, String preRelease, St
                     (left, right) -> Arrays.compare(left, right, ProviderVersion::compareIdentifiers));
 
     /** Parses a version. A missing minor or patch number is zero. */
-    static Optional<ProviderVersion> parse(String text) {
+    public static Optional<ProviderVersion> parse(String text) {
         Matcher parts = SYNTAX.matcher(text);
         return parts.matches()
                 ? Optional.of(new ProviderVersion(

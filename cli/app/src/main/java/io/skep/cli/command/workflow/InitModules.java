@@ -2,8 +2,8 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.TopologyInstallation;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.source.ModuleLock;
 import io.skep.plans.core.format.PinPolicy;
@@ -76,8 +76,7 @@ final class InitModules {
                 new ModuleInstaller(skep.directory(), environment, policy, progress).install(reader);
         if (lock.isPresent()) {
             ProviderInstaller installer = new ProviderInstaller(skep.directory(), environment, policy, progress);
-            SortedMap<String, List<String>> required = new TreeMap<>(reader.requiredProviders());
-            required.remove(ProviderCatalog.BUILT_IN);
+            SortedMap<String, List<String>> required = TopologyInstallation.providersOf(reader);
             installer.install(required);
             Map<String, String> removed = providersOnlyInState(skep, installer, required.keySet());
             removed.forEach((source, version) -> installer.installForState(ProviderSource.parse(source), version));

@@ -49,7 +49,8 @@ public final class Declarations {
         this.isTerraformRoot = documents.stream().anyMatch(SkepBlockReader::readsTerraformFiles);
         this.providers = new ProviderDeclarations(isTerraformRoot, diagnostics);
         types.forEach(type -> this.types.put(type.name(), type));
-        documents.forEach(document -> collect(document.body()));
+        documents.forEach(document -> rejectAttributes(document.body()));
+        OverrideFiles.merge(documents, diagnostics).forEach(this::collect);
         locals.values().forEach(local -> BareNumbers.warnAboutLostSpelling(local.expression(), diagnostics::add));
         documents.forEach(document -> warnAboutForEach(document.body()));
     }
@@ -126,7 +127,7 @@ public final class Declarations {
         return checks;
     }
 
-    private void collect(Body body) {
+    private void rejectAttributes(Body body) {
         for (AttributeSyntax attribute : body.attributes()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unexpected attribute",
@@ -135,7 +136,6 @@ public final class Declarations {
                     attribute.nameRange());
             diagnostics.add(diagnostic.suggesting(attribute.name(), knownBlockTypes()));
         }
-        body.blocks().forEach(this::collect);
     }
 
     private void collect(Block block) {

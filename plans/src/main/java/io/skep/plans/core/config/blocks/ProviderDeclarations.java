@@ -30,20 +30,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The {@code terraform}, {@code provider}, {@code resource} and {@code data} blocks of one module. Each is rewritten to the form
  * of skep's own blocks: its type is the kind and its one label the name.
  */
 public final class ProviderDeclarations {
+    /** The built-in data source that skep refuses. */
+    public static final String REMOTE_STATE = "terraform_remote_state";
+
     static final Set<String> BLOCK_TYPES = Set.of("terraform", Kinds.PROVIDER, Kinds.RESOURCE, Kinds.DATA);
 
     /** What Terraform has and skep does not, with what to do instead. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
-            "backend", "Configure the backend in skep { state { ... } }.",
-            "cloud", "Configure the backend in skep { state { ... } }.",
-            "encryption", "Configure encryption in skep { state { encryption { ... } } }.",
-            "terraform_remote_state", "Pass the value as a variable.");
+            "backend",
+            "Configure the backend in skep { state { ... } }.",
+            "cloud",
+            "Configure the backend in skep { state { ... } }.",
+            "encryption",
+            "Configure encryption in skep { state { encryption { ... } } }.",
+            REMOTE_STATE,
+            "Replace this block with a variable for each output that is read from it, and write var.OUTPUT for data.terraform_remote_state.NAME.outputs.OUTPUT. `tofu output` or `terraform output` in the other configuration gives the values.");
 
     /** A provider that a module needs. The constraint is empty if any version will do. */
     public record Requirement(String source, String constraint, SourceRange range) {}
@@ -55,6 +64,7 @@ public final class ProviderDeclarations {
     private final Diagnostics diagnostics;
     private final SortedMap<String, Requirement> requirements = new TreeMap<>();
     private final SortedMap<String, Block> configurations = new TreeMap<>();
+    private final Map<String, List<String>> versions = new HashMap<>();
     private final SortedMap<String, Use> uses = new TreeMap<>();
 
     ProviderDeclarations(boolean isTerraformRoot, Diagnostics diagnostics) {
@@ -76,12 +86,17 @@ public final class ProviderDeclarations {
         String name = provider.split("\\.", 2)[0];
         String implied =
                 name.equals("terraform") ? ProviderCatalog.BUILT_IN : "hashicorp/" + name.toLowerCase(Locale.ROOT);
-        return requirements.getOrDefault(name, new Requirement(implied, "", usedAt));
+        Requirement declared = requirements.getOrDefault(name, new Requirement(implied, "", usedAt));
+        String constraint = Stream.concat(
+                        Stream.of(declared.constraint()), versions.getOrDefault(name, List.of()).stream())
+                .filter(text -> !text.isBlank())
+                .collect(Collectors.joining(", "));
+        return new Requirement(declared.source(), constraint, declared.range());
     }
 
     /** Returns the entry of {@code required_providers} with this name. */
     public Optional<Requirement> declared(String name) {
-        return Optional.ofNullable(requirements.get(name));
+        return Optional.ofNullable(requirements.get(name)).map(entry -> requirement(name, entry.range()));
     }
 
     /** Returns the name that the module has for a provider, if it declares one. */
@@ -132,9 +147,8 @@ public final class ProviderDeclarations {
     }
 
     private void addSettings(Block block) {
-        // required_version is about Terraform itself, so it says nothing about skep.
         block.body().attributes().stream()
-                .filter(attribute -> !attribute.name().equals("required_version"))
+                .filter(attribute -> !isIgnored(attribute.name(), attribute.range()))
                 .forEach(attribute -> refuse(attribute.name(), attribute.nameRange()));
         for (Block nested : block.body().blocks()) {
             if (nested.type().equals("required_providers")) {
@@ -145,7 +159,7 @@ public final class ProviderDeclarations {
                                 "Unexpected block",
                                 "Write " + inner.type() + " = { ... } with an equals sign.",
                                 inner.header()));
-            } else if (!isIgnored(nested)) {
+            } else if (!isIgnored(nested.type(), nested.header())) {
                 refuse(nested.type(), nested.header());
             }
         }
@@ -180,34 +194,54 @@ public final class ProviderDeclarations {
         }
     }
 
-    /** {@code provider_meta} only names the module in a user agent. The others say how Terraform keeps its own state. */
-    private boolean isIgnored(Block setting) {
-        return setting.type().equals("provider_meta")
+    /**
+     * {@code required_version} is about Terraform itself, and {@code provider_meta} only names the module in a user agent.
+     * The others say how Terraform keeps its own state.
+     */
+    private boolean isIgnored(String setting, SourceRange range) {
+        return Set.of("required_version", "provider_meta").contains(setting)
                 || (isTerraformRoot
-                        && setting.header().isInTerraformFile()
-                        && Set.of("backend", "cloud", "encryption").contains(setting.type()));
+                        && range.isInTerraformFile()
+                        && Set.of("backend", "cloud", "encryption").contains(setting));
     }
 
     private static String literal(Expression expression) {
         if (expression instanceof Literal.Text text) {
             return text.value();
         }
+        if (expression instanceof Literal.Decimal number) {
+            return number.sourceText();
+        }
         throw new UserError("The source and the version must be literal strings.");
     }
 
     private void addConfiguration(Block block) {
         block.body().attributes().stream()
-                .filter(attribute ->
-                        Set.of("count", "for_each", "depends_on", "version").contains(attribute.name()))
+                .filter(attribute -> Set.of("count", "for_each", "depends_on").contains(attribute.name()))
                 .forEach(attribute -> refuse(attribute.name() + " in a provider block", attribute.nameRange()));
+        block.body()
+                .attribute("version")
+                .ifPresent(version -> addVersion(block.labels().getFirst().text(), version));
         String name = block.labels().getFirst().text()
                 + block.body()
                         .attribute("alias")
                         .flatMap(alias -> name(alias, "a literal name, as in alias = \"west\"")
                                 .map(text -> "." + text))
                         .orElse("");
-        Optional.ofNullable(configurations.putIfAbsent(name, rewrite(block, Kinds.PROVIDER, name, "alias")))
+        Optional.ofNullable(configurations.putIfAbsent(
+                        name, rewrite(block, Kinds.PROVIDER, name, Set.of("alias", "version"))))
                 .ifPresent(first -> reportDuplicate(Kinds.PROVIDER + "." + name, first.header(), block.header()));
+    }
+
+    /** Terraform has deprecated {@code version} in a provider block, but still adds it to the constraints. */
+    private void addVersion(String provider, AttributeSyntax version) {
+        try {
+            String constraint = literal(version.expression());
+            VersionConstraint.parse(constraint);
+            versions.computeIfAbsent(provider, _ -> new ArrayList<>()).add(constraint);
+        } catch (UserError e) {
+            diagnostics.error("Invalid provider requirement", String.valueOf(e.getMessage()), version.range());
+        }
     }
 
     private void addUse(Block block) {
@@ -215,9 +249,11 @@ public final class ProviderDeclarations {
         String name = block.labels().getLast().text();
         boolean data = block.type().equals(Kinds.DATA);
 
-        if (type.equals("terraform_remote_state")) {
+        if (type.equals(REMOTE_STATE)) {
+            // It is still declared, so that the references to it are not errors too.
             refuse(type, block.header());
-        } else if (!data && !Kinds.isProviderResource(type)) {
+        }
+        if (!data && !Kinds.isProviderResource(type)) {
             diagnostics.add(
                     Diagnostic.error(
                                     "Invalid resource type",
@@ -231,7 +267,8 @@ public final class ProviderDeclarations {
                     .flatMap(attribute -> name(attribute, "a provider configuration, as in provider = aws.west"))
                     .orElse(type.split("_", 2)[0]);
             String address = (data ? "data." : "") + type + "." + name;
-            Block rewritten = rewrite(block, data ? Kinds.DATA : type, data ? type + "." + name : name, Kinds.PROVIDER);
+            Block rewritten =
+                    rewrite(block, data ? Kinds.DATA : type, data ? type + "." + name : name, Set.of(Kinds.PROVIDER));
             Optional.ofNullable(uses.putIfAbsent(address, new Use(type, provider, rewritten)))
                     .ifPresent(first -> reportDuplicate(address, first.block().header(), block.header()));
         }
@@ -248,10 +285,10 @@ public final class ProviderDeclarations {
         return name;
     }
 
-    private static Block rewrite(Block block, String kind, String name, String metaArgument) {
+    private static Block rewrite(Block block, String kind, String name, Set<String> metaArguments) {
         Body body = new Body(
                 block.body().attributes().stream()
-                        .filter(attribute -> !attribute.name().equals(metaArgument))
+                        .filter(attribute -> !metaArguments.contains(attribute.name()))
                         .toList(),
                 block.body().blocks(),
                 block.body().range());

@@ -76,7 +76,7 @@ final class DependsOn {
     }
 
     private List<Address> resolve(Expression expression) {
-        Expression item = expression instanceof Literal.Text text ? parse(text) : expression;
+        Expression item = withoutResourcePrefix(expression instanceof Literal.Text text ? parse(text) : expression);
         List<Reference> references = ReferenceFinder.findAll(item);
         if (references.size() != 1 || !isTraversal(item)) {
             reportInvalid("Expected a reference to a block, such as host.web.", expression);
@@ -117,6 +117,16 @@ final class DependsOn {
             return List.of();
         }
         return resolveInstances(block, literalKey(item), expression);
+    }
+
+    /** Terraform allows {@code resource.TYPE.NAME} for {@code TYPE.NAME}. */
+    private static Expression withoutResourcePrefix(Expression item) {
+        return item instanceof GetAttribute name
+                        && name.source() instanceof GetAttribute type
+                        && type.source() instanceof Variable root
+                        && root.name().equals(Kinds.RESOURCE)
+                ? new GetAttribute(new Variable(type.name(), type.range()), name.name(), name.nameRange(), name.range())
+                : item;
     }
 
     /** Returns whether an expression is a static traversal: a name followed only by attributes and literal keys. */

@@ -198,7 +198,7 @@ final class DirectivesReader {
             }
         }
         if (block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty()
-                && block.header().file().endsWith(".tf")) {
+                && block.header().isInTerraformFile()) {
             evaluation.report(Diagnostic.warning(
                             "Removed block without lifecycle",
                             "skep destroys what this block names, as Terraform does. OpenTofu would only forget it.",
@@ -227,13 +227,12 @@ final class DirectivesReader {
                 .expand(block, Address.of("import", "import"), scope)
                 .ifPresent(iterations -> iterations.forEach(iteration -> {
                     Optional<ReferenceTarget> to = readTarget(block, "to", iteration.scope());
-                    Optional<String> id = block.body().attribute("identity").isPresent()
+                    Optional<Import> read = block.body().attribute("identity").isPresent()
                             ? readIdentity(block, to, iteration.scope())
-                            : readId(block, iteration.scope());
-                    if (to.isPresent() && id.isPresent()) {
-                        Import existing = collector.imports.put(
-                                to.get().address(),
-                                new Import(id.get(), block.header().toString()));
+                                    .map(id -> new Import(id, block.header().toString()))
+                            : readId(block, to, iteration.scope());
+                    if (to.isPresent() && read.isPresent()) {
+                        Import existing = collector.imports.put(to.get().address(), read.get());
                         if (existing != null) {
                             reportInvalid(
                                     to.get().address() + " is already imported at " + existing.location() + ".", block);
@@ -242,16 +241,27 @@ final class DirectivesReader {
                 }));
     }
 
-    private Optional<String> readId(Block block, Scope iteration) {
-        Optional<String> id = requireAttribute(block, "id")
-                .flatMap(attribute -> evaluation.evaluateKnown(attribute.expression(), iteration))
-                .filter(value -> !(value instanceof Value.Later))
+    private Optional<Import> readId(Block block, Optional<ReferenceTarget> to, Scope iteration) {
+        Optional<Value> value = requireAttribute(block, "id")
+                .flatMap(attribute -> evaluation.evaluateKnown(attribute.expression(), iteration));
+        boolean isSensitive = value.filter(OpaqueValues::isSecret).isPresent();
+        if (isSensitive
+                && to.filter(target ->
+                                !Kinds.isProviderResource(target.address().kind()))
+                        .isPresent()) {
+            reportInvalid(
+                    "\"id\" can be sensitive only for a provider's resource. skep shows and stores the IDs of its own.",
+                    block);
+            return Optional.empty();
+        }
+        Optional<Import> read = value.map(OpaqueValues::reveal)
+                .filter(id -> !(id instanceof Value.Later))
                 .flatMap(Conversions::toText)
-                .map(Value.Text::text);
-        if (id.isEmpty()) {
+                .map(id -> new Import(id.text(), isSensitive, block.header().toString()));
+        if (read.isEmpty()) {
             reportInvalid("\"id\" must be a string that is known at plan time.", block);
         }
-        return id;
+        return read;
     }
 
     private Optional<String> readIdentity(Block block, Optional<ReferenceTarget> to, Scope iteration) {

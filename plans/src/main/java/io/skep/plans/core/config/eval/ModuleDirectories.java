@@ -3,7 +3,10 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.blocks.Declarations;
 import io.skep.plans.core.config.files.TopologyShapes;
+import io.skep.plans.core.config.scope.ModuleLocation;
+import io.skep.plans.core.config.source.ModuleCache;
 import io.skep.plans.core.config.source.ModuleSources;
+import io.skep.plans.core.config.source.TerraformModules;
 import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -30,6 +33,8 @@ public final class ModuleDirectories {
     private final Function<List<SourceFile>, Declarations> parser;
     private final Map<String, Optional<Declarations>> cache = new TreeMap<>();
     private final List<SourceFile> sources = new ArrayList<>();
+    private final Map<String, String> paths = new TreeMap<>();
+    private Optional<TerraformModules> terraform = Optional.empty();
 
     /**
      * Creates an empty cache.
@@ -48,6 +53,27 @@ public final class ModuleDirectories {
 
     ModuleSources locations() {
         return locations;
+    }
+
+    /**
+     * Adds the modules that Terraform has installed beside the topology. A resource may store
+     * {@code path.module}, and another text there would replace it.
+     */
+    public void add(TerraformModules installed) {
+        terraform = Optional.of(installed);
+    }
+
+    /** Returns the {@code path.module} of a module. */
+    String pathOf(ModuleLocation module) {
+        String directory = module.directory();
+        if (terraform.isEmpty() || !directory.startsWith(ModuleCache.DIRECTORY + "/")) {
+            return directory.isEmpty() ? "." : directory;
+        }
+        String key = module.path()
+                .replaceAll("\\[(\\d+|\"([^\"\\\\]|\\\\.)*\")]", "")
+                .replaceAll("module\\.([^.]+)", "$1");
+        return paths.computeIfAbsent(
+                key, _ -> terraform.get().copyOf(key, directory).orElse(directory));
     }
 
     /** Returns the declarations of a directory, or empty if it contains no topology files. */

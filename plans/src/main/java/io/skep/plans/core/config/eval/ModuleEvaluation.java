@@ -255,8 +255,15 @@ final class ModuleEvaluation {
         blocks.forEach((kind, blocksByName) -> roots.put(
                 kind,
                 kind.equals(Kinds.DATA)
-                        ? new ModuleProviders.DataSources(blocksByName)
+                        ? new ModuleProviders.BlocksByType("data source", blocksByName)
                         : new BlockGroup(kind, blocksByName)));
+        SortedMap<String, BlockInstances> resources = new TreeMap<>();
+        blocks.keySet()
+                .forEach(type ->
+                        providerResources(type).forEach((name, block) -> resources.put(type + "." + name, block)));
+        if (!resources.isEmpty()) {
+            roots.put(Kinds.RESOURCE, new ModuleProviders.BlocksByType("resource type", resources));
+        }
         roots.put("terraform", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));
         if (!declarations.ephemerals().isEmpty()) {
             roots.put("ephemeral", ephemerals);
@@ -322,7 +329,7 @@ final class ModuleEvaluation {
         paths.put("topology", Values.text(shared.directory().toString()));
         paths.put("cwd", Values.text(shared.directory().toString()));
         paths.put("root", Values.text("."));
-        paths.put("module", Values.text(location.directory().isEmpty() ? "." : location.directory()));
+        paths.put("module", Values.text(shared.directories().pathOf(location)));
         return new Entries(paths);
     }
 

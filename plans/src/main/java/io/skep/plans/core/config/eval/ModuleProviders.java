@@ -86,6 +86,7 @@ final class ModuleProviders {
             Block block = use.block();
             Requirement required = declarations.requirement(use.provider(), block.header());
             BlockType type = find(use.provider(), required, block.header())
+                    .filter(_ -> !use.type().equals(ProviderDeclarations.REMOTE_STATE))
                     .filter(configuration -> !(configuration.block().type() instanceof UnloadedType))
                     .flatMap(configuration -> load(
                             block.header(),
@@ -211,13 +212,12 @@ final class ModuleProviders {
                 .with(extras);
     }
 
-    /** Binds the name {@code data} in expressions. Its members are the types, and each of those an object of its blocks. */
-    record DataSources(SortedMap<String, BlockInstances> blocks) implements Root.Group {
-        @Override
-        public String noun() {
-            return "data source";
-        }
-
+    /**
+     * Binds the name {@code data} or {@code resource} in expressions. Its members are the types, and each of those an object of its blocks.
+     *
+     * @param blocks by {@code TYPE.NAME}
+     */
+    record BlocksByType(String noun, SortedMap<String, BlockInstances> blocks) implements Root.Group {
         @Override
         public Collection<String> members() {
             return blocks.keySet().stream()

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,8 +52,7 @@ public final class TopologyFiles {
             diagnostics.add(Diagnostic.error(
                     "No topology",
                     "The directory " + fileOrDirectory + " contains no *.hcl file, topology.yaml or topology.json."
-                            + (list(fileOrDirectory).stream()
-                                            .anyMatch(file -> name(file).endsWith(".tf"))
+                            + (!terraformFiles(list(fileOrDirectory)).isEmpty()
                                     ? " To take over the Terraform configuration in it, run `skep adopt -terraform=.`."
                                     : "")));
         }
@@ -75,7 +75,7 @@ public final class TopologyFiles {
 
     private List<SourceFile> readDirectory(Path directory, String prefix) {
         List<Path> files = list(directory);
-        boolean hasTerraformFiles = files.stream().anyMatch(file -> name(file).endsWith(".tf"));
+        boolean hasTerraformFiles = !terraformFiles(files).isEmpty();
         boolean isTerraformRoot = prefix.isEmpty() && hasTerraformFiles && TerraformRoot.isEnabledIn(directory);
         OtherToolsFiles others = new OtherToolsFiles(TopologyShapes.of(types));
         List<Path> hcl = others.removeFrom(
@@ -97,23 +97,23 @@ public final class TopologyFiles {
         }
         // Beside a topology or a module of skep's, such files belong to Terraform.
         boolean isTerraformModule = !prefix.isEmpty() && hcl.isEmpty() && singleFiles.isEmpty();
-        List<Path> terraform = isTerraformModule || isTerraformRoot ? terraformFiles(files, prefix) : List.of();
+        List<Path> terraform = isTerraformModule || isTerraformRoot ? terraformFiles(files) : List.of();
         return Stream.of(terraform, hcl, singleFiles)
                 .flatMap(List::stream)
                 .flatMap(file -> readAndKeep(file, prefix + name(file)).stream())
                 .toList();
     }
 
-    private List<Path> terraformFiles(List<Path> files, String prefix) {
-        files.stream()
-                .map(TopologyFiles::name)
-                .filter(name -> name.matches("(.*_)?override\\.tf|.*\\.(tf\\.json|tofu|tofu\\.json)"))
-                .forEach(name -> diagnostics.add(Diagnostic.error(
-                                "Unsupported Terraform feature",
-                                "skep does not support override, .tf.json or .tofu files, such as " + prefix + name
-                                        + ".")
-                        .withHint("Merge it into the module's .tf files.")));
-        return files.stream().filter(file -> name(file).endsWith(".tf")).toList();
+    /** As in OpenTofu, a {@code .tofu} file hides the {@code .tf} file of the same name. */
+    private static List<Path> terraformFiles(List<Path> files) {
+        return files.stream()
+                .filter(file ->
+                        SourceRange.isTerraformFile(name(file)) && !name(file).startsWith("."))
+                .filter(file -> {
+                    Path tofu = file.resolveSibling(name(file).replaceFirst("\\.tf(\\.json)?$", ".tofu$1"));
+                    return tofu.equals(file) || !files.contains(tofu);
+                })
+                .toList();
     }
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
@@ -204,7 +204,9 @@ public final class TopologyFiles {
 
     /** Returns whether a file has a name under which it may be read as part of a module. */
     public static boolean mayBeSource(Path file) {
-        return name(file).endsWith(".hcl") || name(file).endsWith(".tf") || SINGLE_FILE_NAMES.contains(name(file));
+        return name(file).endsWith(".hcl")
+                || SourceRange.isTerraformFile(name(file))
+                || SINGLE_FILE_NAMES.contains(name(file));
     }
 
     /** Selects the variable files that are loaded automatically, from lowest to highest precedence. */

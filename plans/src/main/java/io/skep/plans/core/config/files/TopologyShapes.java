@@ -34,7 +34,17 @@ public final class TopologyShapes {
         // The schemas of providers are not known yet, so their nested blocks are read as attributes.
         shapes.put("terraform", BlockShape.of(0, BlockShapes.of(Map.of("required_providers", BlockShape.labels(0)))));
         shapes.put("provider", BlockShape.labels(1));
-        shapes.put("resource", BlockShape.of(2, BlockShapes.of(Map.of("lifecycle", lifecycle()))));
+        shapes.put(
+                "resource",
+                BlockShape.of(
+                        2,
+                        BlockShapes.of(Map.of(
+                                "lifecycle",
+                                lifecycle(),
+                                "provisioner",
+                                BlockShape.labels(1),
+                                "connection",
+                                BlockShape.labels(0)))));
         shapes.put("data", BlockShape.of(2, BlockShapes.of(Map.of("lifecycle", lifecycle()))));
         types.forEach(
                 type -> shapes.put(type.name(), BlockShape.of(type.hasLabel() ? 1 : 0, new LazyTypeShapes(type))));

@@ -25,6 +25,7 @@ import io.skep.plans.core.config.scope.PlannedValues;
 import io.skep.plans.core.config.scope.VariableValue;
 import io.skep.plans.core.config.source.ModuleCache;
 import io.skep.plans.core.config.source.ModuleSources;
+import io.skep.plans.core.config.source.TerraformModules;
 import io.skep.plans.hcl.data.DocumentReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -294,6 +295,9 @@ public final class TopologyReader {
         ModuleSources sources = ModuleSources.pinned(
                 referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);
         ModuleDirectories directories = new ModuleDirectories(sources, modules, this::parseDeclarations);
+        if (declarations.isTerraformRoot()) {
+            directories.add(TerraformModules.read(directory));
+        }
         return (values, found) -> new TopologyEvaluation(
                 directory,
                 workspace,
