@@ -163,6 +163,37 @@ class TerraformFilesTest {
     }
 
     @Test
+    void timestamp_is_the_time_of_planning_in_a_terraform_file() throws IOException {
+        project.write("main.tf", """
+                resource "fake_object" "a" { name = "a" }
+                resource "fake_object" "b" {
+                  name  = "b"
+                  value = "${fake_object.a.id} at ${timestamp()}"
+                  lifecycle { ignore_changes = [value] }
+                }
+                output "value" { value = fake_object.b.value }
+                """);
+        project.run(0, "plan", "-out=next.plan");
+        assertThat(project.run(0, "apply", "next.plan")).containsPattern("id1 at \\d{4}-\\d\\d-");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_test_reads_the_files_and_their_variables() throws IOException {
+        project.write("main.tf", "variable \"size\" {}\noutput \"size\" { value = var.size }")
+                .write("terraform.tfvars", "size = 3")
+                .write("size.skeptest.hcl", """
+                        run "size" {
+                          assert {
+                            condition     = output.size == 3
+                            error_message = "Wrong size."
+                          }
+                        }
+                        """);
+        assertThat(project.run(0, "test")).contains("1 passed");
+    }
+
+    @Test
     void remote_state_gets_one_error_that_names_the_edit() throws IOException {
         project.write("main.tf", """
                 data "terraform_remote_state" "net" { backend = "local" }

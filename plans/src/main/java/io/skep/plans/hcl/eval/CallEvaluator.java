@@ -103,9 +103,11 @@ final class CallEvaluator {
                 && scope.find(ExpressionPrinter.print(call)).orElse(null) instanceof Root.Plain(Value capturedResult)) {
             return capturedResult;
         }
+        // Terraform's files must work unedited. The time of planning differs in every run too.
+        String builtIn = name.equals("timestamp") && call.range().isInTerraformFile() ? "plantimestamp" : name;
         Function function = ProviderCalls.matches(call)
                 ? ProviderCalls.function(evaluator.functions(), call, scope, templates.isRendering())
-                : evaluator.functions().find(name).orElseThrow(() -> unknownFunction(call));
+                : evaluator.functions().find(builtIn).orElseThrow(() -> unknownFunction(call));
         List<Value> arguments = evaluator.evaluateAll(call.arguments(), scope);
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {

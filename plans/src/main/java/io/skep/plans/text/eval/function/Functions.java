@@ -94,7 +94,8 @@ public final class Functions {
     /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */
     public static boolean readsOutside(String name) {
         return name.startsWith("file")
-                || List.of("plantimestamp", "pathexpand", "abspath").contains(name);
+                || List.of("plantimestamp", "timestamp", "pathexpand", "abspath")
+                        .contains(name);
     }
 
     public Collection<String> names() {
