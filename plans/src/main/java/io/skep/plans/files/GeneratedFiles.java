@@ -35,6 +35,14 @@ public record GeneratedFiles(Path directory) {
         SourceFileWriter.write(directory.resolve(name), text);
     }
 
+    public void writeOrRewrite(String name, String text) {
+        if (Files.exists(directory.resolve(name))) {
+            rewrite(name, text);
+        } else {
+            write(name, text);
+        }
+    }
+
     public void remove(String name) {
         try {
             Files.deleteIfExists(directory.resolve(name));

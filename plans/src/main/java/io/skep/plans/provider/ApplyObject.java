@@ -45,7 +45,7 @@ record ApplyObject(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ProviderSession session =
-                ProviderSession.open(context, ProviderSession.providerOf(spec), context.resolve(provider), address);
+                ProviderSession.open(context, ProviderSpec.providerOf(spec), context.resolve(provider), address);
         ValueSchema schema = session.type().block();
         Entries earlier = context.outputs(address);
         Optional<ProviderObject> existing = creates

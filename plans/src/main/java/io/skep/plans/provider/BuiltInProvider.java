@@ -83,7 +83,7 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
 
     @Override
     public Reply upgrade(TypeSchema type, long schemaVersion, Value stored) {
-        return Reply.of(stored);
+        return Reply.of(type.block().map(stored, (_, _, part) -> part));
     }
 
     @Override
@@ -123,9 +123,11 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
         if (!(proposed instanceof Entries planned)) {
             return Reply.of(proposed);
         }
-        if (prior instanceof Entries old && old.get(TRIGGERS).equals(planned.get(TRIGGERS))) {
+        if (prior instanceof Entries old && isSame(TRIGGERS, old, planned)) {
             return Reply.of(
-                    old.get(INPUT).equals(planned.get(INPUT)) ? planned : planned.with(OUTPUT, unknownOutput(planned)));
+                    isSame(INPUT, old, planned)
+                            ? old
+                            : planned.with(TRIGGERS, old.get(TRIGGERS)).with(OUTPUT, unknownOutput(planned)));
         }
         Value output = planned.get(INPUT) instanceof Nothing ? Value.NOTHING : unknownOutput(planned);
         return new Reply(
@@ -135,6 +137,12 @@ final class BuiltInProvider implements ProviderSchema, ProviderClient {
                 false,
                 List.of(),
                 List.of());
+    }
+
+    /** Leaves the types aside: Terraform may have stored a list where skep has a tuple. */
+    private static boolean isSame(String attribute, Entries old, Entries planned) {
+        ObjectView view = new ObjectView(TYPE.block(), List.of());
+        return view.of(old).get(attribute).equals(view.of(planned).get(attribute));
     }
 
     /** The output will have the input's type. */

@@ -38,7 +38,7 @@ final class DataSourceType extends ProviderType {
             return new Observed.Absent();
         }
         try {
-            Address provider = ProviderSession.providerOf(spec);
+            Address provider = ProviderSpec.providerOf(spec);
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
             return present(session.readData(
@@ -58,7 +58,7 @@ final class DataSourceType extends ProviderType {
             return Decision.of(new Change.NoOp(address), List.of());
         }
         Providers providers = context.service(Providers.class);
-        Entries providerSpec = question.specOf(ProviderSession.providerOf(question.spec()));
+        Entries providerSpec = question.specOf(ProviderSpec.providerOf(question.spec()));
         TypeSchema type = ProviderSession.type(providers, providerSpec, address);
         ObjectView view = new ObjectView(type.block(), List.of(question.spec()));
         boolean waits = question.dependencyChanges() || OpaqueValues.containsUnknown(question.spec());
@@ -91,7 +91,7 @@ final class DataSourceType extends ProviderType {
             throws InterruptedException {
         try {
             ProviderSession session = ProviderSession.open(
-                    context, ProviderSession.providerOf(question.spec()), providerSpec, question.address());
+                    context, ProviderSpec.providerOf(question.spec()), providerSpec, question.address());
             return Optional.of(session.readData(
                     question.spec(),
                     ProviderSession.config(session.type(), question.spec()),

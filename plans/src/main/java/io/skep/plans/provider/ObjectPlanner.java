@@ -62,7 +62,7 @@ final class ObjectPlanner {
                             + Command.quote(address.toString()) + " ID`. If it does not, apply with "
                             + Command.quote("-replace=" + address) + ".")));
         }
-        Address provider = ProviderSession.providerOf(question.spec());
+        Address provider = ProviderSpec.providerOf(question.spec());
         Entries providerSpec = question.specOf(provider);
         Optional<ProviderObject> existing = observedObject();
         if (!ProviderSpec.of(providerSpec).isKnown()) {

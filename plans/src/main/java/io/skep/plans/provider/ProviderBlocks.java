@@ -29,7 +29,6 @@ import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
         return new SchemaBlock(
                 data ? Kinds.DATA : type,
                 found.block(),
-                spec -> spec.with(ProviderSession.PROVIDER, Values.text(provider.toString())),
+                spec -> ProviderSpec.naming(provider, spec),
                 List.of(provider));
     }
 
@@ -91,7 +90,7 @@ public record ProviderBlocks(Providers providers) implements ProviderCatalog {
             if (address.is(Kinds.DATA) || Kinds.isProviderResource(address.kind())) {
                 String subject = address + " (" + resource.location() + "): ";
                 Entries provider = Objects.requireNonNull(
-                                topology.resources().get(ProviderSession.providerOf(resource.spec())))
+                                topology.resources().get(ProviderSpec.providerOf(resource.spec())))
                         .spec();
                 TypeSchema type = ProviderSession.type(providers, provider, address);
                 try {

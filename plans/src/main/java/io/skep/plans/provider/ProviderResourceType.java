@@ -49,7 +49,7 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
                 return present(target.outputs());
             }
             Address provider = target.desired()
-                    .map(ProviderSession::providerOf)
+                    .map(ProviderSpec::providerOf)
                     .orElse(stored.get().provider());
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
@@ -71,7 +71,7 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
         try {
-            Address provider = ProviderSession.providerOf(target.spec());
+            Address provider = ProviderSpec.providerOf(target.spec());
             ProviderSession session = ProviderSession.open(
                     context, provider, ProviderSession.refreshed(context, provider), target.address());
             Reply stub = id.startsWith(Import.IDENTITY + "{")
@@ -135,7 +135,7 @@ final class ProviderResourceType extends ProviderType implements Importing, Nami
     public boolean isComputed(ReadContext context, ResourceState stored, String path) {
         String name = ObjectPlanner.attributeOf(path);
         return stored.spec().get(name) instanceof Nothing
-                && context.observed(ProviderSession.providerOf(stored.spec())) instanceof Observed.Present provider
+                && context.observed(ProviderSpec.providerOf(stored.spec())) instanceof Observed.Present provider
                 && ProviderSession.type(context.service(Providers.class), provider.values(), stored.address())
                         .block()
                         .part(name)

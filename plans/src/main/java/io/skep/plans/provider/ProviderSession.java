@@ -21,21 +21,12 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One configured provider, as a read, a decision or a step uses it for one type. */
 record ProviderSession(Address provider, String writer, TypeSchema type, ProviderClient client) {
-    /** The key of a resource's spec that names its provider configuration. Terraform reserves it, so no attribute has it. */
-    static final String PROVIDER = "provider";
-
-    /** Returns the provider configuration that a resource's spec names. */
-    static Address providerOf(Entries spec) {
-        return Address.parse(Values.textOf(spec, PROVIDER).orElseThrow());
-    }
-
     /** Returns a provider configuration as the refresh found it in the topology, or else in the state. */
     static Entries refreshed(ReadContext context, Address provider) throws RemoteException {
         return switch (context.observed(provider)) {
@@ -82,7 +73,7 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
     }
 
     static Value config(TypeSchema type, Entries spec) {
-        return ConfigValues.convert(type.block(), spec.with(PROVIDER, Value.NOTHING), "");
+        return ConfigValues.convert(type.block(), spec.with(ProviderSpec.PROVIDER, Value.NOTHING), "");
     }
 
     ObjectView view(Entries... specs) {

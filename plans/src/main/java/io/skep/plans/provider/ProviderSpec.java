@@ -2,21 +2,40 @@ package io.skep.plans.provider;
 
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.Providers;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Map;
 
 /** The spec of a provider configuration. The state holds it, so a resource can be destroyed after its provider block is gone. */
-record ProviderSpec(String source, String version, Entries settings) {
-    static ProviderSpec of(Entries spec) {
+public record ProviderSpec(String source, String version, Entries settings) {
+    /** The key of a resource's spec that names its provider configuration. Terraform reserves it, so no attribute has it. */
+    static final String PROVIDER = "provider";
+
+    /** Returns the provider configuration that a resource's spec names. */
+    public static Address providerOf(Entries resource) {
+        return Address.parse(Values.textOf(resource, PROVIDER).orElseThrow());
+    }
+
+    /** Returns a resource's spec that names this provider configuration. */
+    public static Entries naming(Address provider, Entries resource) {
+        return resource.with(PROVIDER, Values.text(provider.toString()));
+    }
+
+    /** Returns the alias of a provider configuration, which is empty for the default one. */
+    public static String aliasOf(Address provider) {
+        return provider.name().replaceFirst("^[^.]*\\.?", "");
+    }
+
+    public static ProviderSpec of(Entries spec) {
         return new ProviderSpec(
                 Values.textOf(spec, "source").orElseThrow(),
                 Values.textOf(spec, "version").orElseThrow(),
                 Values.entriesOf(spec, "settings"));
     }
 
-    Entries toEntries() {
+    public Entries toEntries() {
         return Entries.of(Map.of("source", Values.text(source), "version", Values.text(version), "settings", settings));
     }
 
@@ -24,7 +43,7 @@ record ProviderSpec(String source, String version, Entries settings) {
         return !OpaqueValues.containsUnknown(settings);
     }
 
-    ProviderSchema schema(Providers providers) {
+    public ProviderSchema schema(Providers providers) {
         return providers.schemaOfVersion(source, version);
     }
 }

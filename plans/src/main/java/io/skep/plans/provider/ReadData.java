@@ -26,7 +26,7 @@ record ReadData(Address address, Entries spec, Entries provider) implements Step
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ProviderSession session =
-                ProviderSession.open(context, ProviderSession.providerOf(spec), context.resolve(provider), address);
+                ProviderSession.open(context, ProviderSpec.providerOf(spec), context.resolve(provider), address);
         return session.readData(
                 context.resolveDeferred(spec),
                 ProviderSession.config(session.type(), context.resolve(spec)),

@@ -4,6 +4,7 @@ import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -11,9 +12,10 @@ import java.util.stream.Collectors;
  * Generates the topology file for an existing swarm: its settings, its objects, and the {@code import} blocks that
  * bring them under skep's management. Has no side effects.
  *
+ * @param variables the names of the sensitive variables that the objects use
  * @param hostIds the import IDs, by address, of hosts and engines that are not in a state yet and are imported as well
  */
-public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hostIds) {
+public record AdoptedTopology(LiveSwarm live, Set<String> variables, SortedMap<Address, String> hostIds) {
 
     /** Returns the formatted contents of the file. */
     public String render() {
@@ -21,6 +23,7 @@ public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hostIds
                 live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
         StringBuilder text = new StringBuilder(
                 live.swarm().map(swarm -> writer.block(swarm, false)).orElse(""));
+        variables.forEach(name -> text.append("\nvariable \"" + name + "\" {\ntype = string\nsensitive = true\n}\n"));
         live.objects().forEach(resource -> text.append('\n').append(writer.block(resource, true)));
         hostIds.forEach((address, id) -> text.append(importBlock(address.toString(), id)));
         live.swarm().ifPresent(swarm -> text.append(importBlock(swarm.address().kind(), swarm.id())));

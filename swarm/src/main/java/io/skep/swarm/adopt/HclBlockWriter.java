@@ -5,6 +5,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -13,6 +14,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -26,8 +28,12 @@ public record HclBlockWriter(Set<Address> declared) {
         declared = Set.copyOf(declared);
     }
 
-    /**
-     * Returns a complete block. Pass {@code false} for {@code withLabel} if only one resource of the kind can exist.
+    /** Returns a value that is written as this expression. */
+    static Value expression(String text) {
+        return new Value.Later(new Value.Source(text, Entries.NONE), new TreeSet<>());
+    }
+
+    /** Returns a complete block. Pass {@code false} for {@code withLabel} if only one resource of the kind can exist.
      */
     public String block(AdoptedResource adopted, boolean withLabel) {
         return adopted.address().kind()
@@ -68,15 +74,22 @@ public record HclBlockWriter(Set<Address> declared) {
     }
 
     private String renderValue(Type type, Value value) {
-        if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
+        if (value instanceof Value.Later expression) {
+            return expression.source().expression();
+        } else if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
             boolean isReference = declared.contains(Address.of(kind, name)) && ValuePrinter.isIdentifier(name);
             return isReference ? kind + "." + name : ValuePrinter.quote(name);
-        } else if (type instanceof Type.ListOf(Type element, boolean _) && value instanceof Items(List<Value> items)) {
+        } else if (value instanceof Items(List<Value> items)) {
+            Type element = type instanceof Type.ListOf list ? list.element() : type;
             return items.stream().map(item -> renderValue(element, item)).collect(Collectors.joining(", ", "[", "]"));
-        } else if (value instanceof Entries entries && entries.entries().size() > 1) {
+        } else if (value instanceof Entries entries
+                && (entries.entries().size() > 1 || OpaqueValues.containsUnknown(value))) {
             return entries.entries().entrySet().stream()
-                    .map(entry ->
-                            ValuePrinter.printKey(entry.getKey()) + " = " + ValuePrinter.print(entry.getValue()) + "\n")
+                    .map(entry -> ValuePrinter.printKey(entry.getKey()) + " = "
+                            + (entry.getValue() instanceof Value.Later expression
+                                    ? expression.source().expression()
+                                    : ValuePrinter.print(entry.getValue()))
+                            + "\n")
                     .collect(Collectors.joining("", "{\n", "}"));
         } else if (value instanceof Text(String text) && needsHeredoc(text)) {
             return "<<EOT\n" + text.replace("${", "$${").replace("%{", "%%{") + "EOT";

@@ -8,15 +8,19 @@ import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Adds {@code engine} and swarm membership blocks to the {@code host} blocks of a topology. Existing nested blocks are
@@ -31,7 +35,7 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
     /**
      * Returns the new content of each file that changes, by file name.
      *
-     * @throws UserError if the instances of one host block have different node settings, or if the block is not in an
+     * @throws UserError if only some instances of a host block are in a legacy swarm, or if the block is not in an
      *     HCL file
      */
     public SortedMap<String, String> edit(List<SourceFile> files) {
@@ -53,24 +57,49 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
         return changed;
     }
 
-    /** Returns the blocks to add, by host block name. All instances of a host block must need the same blocks. */
+    /** Returns the blocks to add, by host block name. */
     private SortedMap<String, List<AdoptedResource>> groupByHostName() {
         TreeMap<String, List<AdoptedResource>> byName = new TreeMap<>();
-        for (Map.Entry<Address, List<AdoptedResource>> host : blocks.entrySet()) {
-            List<AdoptedResource> previous = byName.putIfAbsent(host.getKey().name(), host.getValue());
-            if (previous != null && !bodies(previous).equals(bodies(host.getValue()))) {
-                throw new UserError("The instances of host." + host.getKey().name() + " have different node settings: "
-                        + previous.getFirst().address() + " and "
-                        + host.getValue().getFirst().address()
-                        + " differ in role, labels, availability or legacy swarm. "
-                        + "Declare a separate host block for each kind of node.");
-            }
-        }
+        blocks.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(
+                        block -> block.address().block(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((address, instances) -> {
+                    if (instances.size()
+                            < blocks.keySet().stream()
+                                    .filter(host -> host.block().equals(address.host()))
+                                    .count()) {
+                        throw new UserError("Only some instances of " + address.host() + " are in the "
+                                + blockType(instances.getFirst())
+                                + ". Declare a separate host block for each kind of node.");
+                    }
+                    byName.computeIfAbsent(address.name(), _ -> new ArrayList<>())
+                            .add(merge(instances));
+                });
         return byName;
     }
 
-    private static List<Entries> bodies(List<AdoptedResource> blocks) {
-        return blocks.stream().map(AdoptedResource::body).toList();
+    /** Returns one block for all instances. What differs between them is looked up by key, and a further instance is a plain worker. */
+    private static AdoptedResource merge(List<AdoptedResource> instances) {
+        AdoptedResource first = instances.getFirst();
+        TreeMap<String, Value> body = new TreeMap<>();
+        instances.forEach(instance -> body.putAll(instance.body().entries()));
+        body.replaceAll((name, value) -> {
+            if (instances.stream()
+                    .allMatch(instance -> instance.body().get(name).equals(value))) {
+                return value;
+            }
+            Value otherwise = name.equals("role") ? Values.text("worker") : Value.NOTHING;
+            TreeMap<String, Value> byKey = new TreeMap<>();
+            instances.forEach(instance -> byKey.put(
+                    instance.address().unquotedKey().orElseThrow(),
+                    instance.body().get(name)));
+            byKey.values().removeIf(own -> own.equals(otherwise) || own instanceof Value.Nothing);
+            String key = first.address().key().orElseThrow().startsWith("\"") ? "each.key" : "count.index";
+            return HclBlockWriter.expression("lookup(" + ValuePrinter.print(new Entries(byKey)) + ", " + key + ", "
+                    + ValuePrinter.print(otherwise) + ")");
+        });
+        return first.withBody(new Entries(body));
     }
 
     private static String blockType(AdoptedResource block) {

@@ -4,9 +4,11 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A running swarm, described as the topology blocks that would configure it.
@@ -25,6 +27,50 @@ public record LiveSwarm(
         List<AdoptedResource> objects,
         List<SwarmMember> members,
         List<String> skipped) {
+
+    /** Returns a copy with other objects. */
+    public LiveSwarm withObjects(List<AdoptedResource> others, List<String> alsoSkipped) {
+        return new LiveSwarm(
+                swarm,
+                nodes,
+                legacy,
+                others,
+                members,
+                Stream.concat(skipped.stream(), alsoSkipped.stream()).toList());
+    }
+
+    /** Returns a copy in which each host has the given address. One that has none is left out. */
+    public LiveSwarm withHosts(Map<Address, Address> addresses) {
+        return new LiveSwarm(
+                swarm,
+                renamed(nodes, addresses),
+                renamed(legacy, addresses),
+                objects,
+                members.stream()
+                        .map(member -> new SwarmMember(
+                                member.hostname(),
+                                member.address(),
+                                member.id(),
+                                member.down(),
+                                member.host().map(addresses::get)))
+                        .toList(),
+                skipped);
+    }
+
+    private static SortedMap<Address, AdoptedResource> renamed(
+            SortedMap<Address, AdoptedResource> blocks, Map<Address, Address> addresses) {
+        TreeMap<Address, AdoptedResource> renamed = new TreeMap<>();
+        blocks.forEach((host, block) -> Optional.ofNullable(addresses.get(host))
+                .ifPresent(to -> renamed.put(
+                        to,
+                        new AdoptedResource(
+                                to.as(block.address().kind()),
+                                block.schema(),
+                                block.body(),
+                                block.id(),
+                                block.unsupported()))));
+        return renamed;
+    }
 
     /** Returns the {@code swarm} and {@code legacy_swarm} blocks to nest in each host's block, by host address. */
     public SortedMap<Address, List<AdoptedResource>> hostBlocks() {

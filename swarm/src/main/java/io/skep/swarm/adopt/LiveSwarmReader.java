@@ -118,6 +118,7 @@ public final class LiveSwarmReader {
                     node.hostname(),
                     NodeOutputs.of(NodeDocument.outputs(node)).address().orElse(""),
                     node.id(),
+                    node.isDown(),
                     host));
         }
         List<AdoptedResource> objects = readObjects(engine);

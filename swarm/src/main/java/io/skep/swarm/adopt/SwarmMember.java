@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param address the address at which the managers reach the node; empty if they report none
  * @param host the matching host; empty if the node matches no known host
  */
-public record SwarmMember(String hostname, String address, String id, Optional<Address> host) {}
+public record SwarmMember(String hostname, String address, String id, boolean down, Optional<Address> host) {}

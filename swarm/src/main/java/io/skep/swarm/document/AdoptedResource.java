@@ -18,4 +18,8 @@ public record AdoptedResource(Address address, Schema schema, Entries body, Stri
     public AdoptedResource {
         unsupported = List.copyOf(unsupported);
     }
+
+    public AdoptedResource withBody(Entries other) {
+        return new AdoptedResource(address, schema, other, id, unsupported);
+    }
 }

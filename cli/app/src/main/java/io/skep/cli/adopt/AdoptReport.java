@@ -1,9 +1,9 @@
 package io.skep.cli.adopt;
 
+import io.skep.cli.takeover.SwarmFiles;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Renders the summary that {@code skep adopt} prints: the number of resources of each kind, the attributes that were
  * written to the generated topology, and the parts of the swarm that were not adopted. Has no side effects.
  */
-public record AdoptReport(LiveSwarm live) {
+public record AdoptReport(SwarmFiles files) {
 
     /** Returns the summary as text. */
     public String text() {
@@ -30,6 +30,15 @@ public record AdoptReport(LiveSwarm live) {
                         .append("): ")
                         .append(summary.paths.isEmpty() ? "defaults only" : String.join(", ", summary.paths))
                         .append('\n'));
+        if (!files.secrets().isEmpty()) {
+            text.append("\nValues that look like secrets, and what stands for them:\n");
+            files.secrets().forEach(line -> text.append("  ").append(line).append('\n'));
+        }
+        if (!files.variables().isEmpty()) {
+            text.append("  ")
+                    .append(SwarmFiles.VARIABLES)
+                    .append(" sets the variables, in clear. .gitignore lists it.\n");
+        }
         List<String> notAdopted = notAdopted();
         if (!notAdopted.isEmpty()) {
             text.append("\nNot added to the topology, and left unchanged:\n");
@@ -40,8 +49,8 @@ public record AdoptReport(LiveSwarm live) {
 
     /** Returns one line for each part of the live swarm that the generated topology does not describe. */
     public List<String> notAdopted() {
-        List<String> notAdopted = new ArrayList<>(live.skipped());
-        live.members().stream()
+        List<String> notAdopted = new ArrayList<>(files.live().skipped());
+        files.live().members().stream()
                 .filter(member -> member.host().isEmpty())
                 .map(member ->
                         "node " + member.hostname() + " (" + member.address() + ") is not a host in this topology")
@@ -68,10 +77,10 @@ public record AdoptReport(LiveSwarm live) {
     }
 
     private List<AdoptedResource> resources() {
-        List<AdoptedResource> resources = new ArrayList<>(live.nodes().values());
-        live.swarm().ifPresent(resources::addFirst);
-        resources.addAll(live.legacy().values());
-        resources.addAll(live.objects());
+        List<AdoptedResource> resources = new ArrayList<>(files.live().nodes().values());
+        files.live().swarm().ifPresent(resources::addFirst);
+        resources.addAll(files.live().legacy().values());
+        resources.addAll(files.live().objects());
         return resources;
     }
 

@@ -10,6 +10,7 @@ import io.skep.cli.context.StateLocalizer;
 import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
+import io.skep.cli.takeover.PendingFiles;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.ui.watch.FleetWatcher;
 import io.skep.cli.view.plan.PlanJson;
@@ -45,6 +46,7 @@ import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.provider.terraform.TerraformStateCheck;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -427,6 +429,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Creates a plan with the given options. If there are errors, reports them and returns empty. */
     public Optional<Plan> plan(Topology topology, LoadedTopology loaded, PlanOptions planOptions)
             throws InterruptedException {
+        PendingFiles.requireNone(dataDirectory());
         OperationContext operationContext = operationContext(loaded.resolver(), reporter.display());
         PlanResult result = new PlanOperation(operationContext)
                 .run(topology, planOptions, refresh -> refreshUnderLock = lockedStore.map(_ -> refresh));
@@ -445,7 +448,13 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             reporter.diagnostics(emptyStateGuard.check(result.plan().orElseThrow()), Sources.NONE);
         }
         result.plan().ifPresent(this::requireKeys);
-        return result.plan().filter(plan -> satisfiesPolicies(plan, loaded, result));
+        return result.plan().filter(plan -> isClearOfTerraform(plan) && satisfiesPolicies(plan, loaded, result));
+    }
+
+    private boolean isClearOfTerraform(Plan plan) {
+        var found = TerraformStateCheck.in(skep.directory(), skep.workspace()).check(plan, () -> store().load());
+        reporter.diagnostics(found, Sources.NONE);
+        return found.stream().noneMatch(Diagnostic::isError);
     }
 
     /** Plans against an empty state that is not stored. If there are errors, reports them and returns empty. */

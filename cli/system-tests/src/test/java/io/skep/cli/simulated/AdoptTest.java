@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,7 @@ class AdoptTest extends FleetFixture {
                 succeed("state", "rm", address);
             }
         }
-        removeOwnershipLabels();
+        removeOwnershipLabels(world, "one");
         writeTopology(HOSTS_ONLY);
     }
 
@@ -305,7 +306,7 @@ class AdoptTest extends FleetFixture {
     }
 
     @Test
-    void rejects_a_host_block_whose_instances_have_different_node_settings() throws IOException {
+    void looks_up_the_node_settings_that_differ_between_the_instances_of_a_host_block() throws IOException {
         writeTopology("""
                 skep { name = "shop" }
                 host "one" { driver "simulated" {} }
@@ -322,22 +323,27 @@ class AdoptTest extends FleetFixture {
                 .asString();
         swarm().byHand("nodes", id, node -> ((ObjectNode) node.path("Spec")).put("Availability", "drain"));
 
-        RunResult result = expect(1, "adopt");
-        assertThat(result.err()).contains("The instances of host.worker have different node settings");
+        succeed("adopt");
+
+        assertThat(Files.readString(directory.resolve("main.hcl"))).contains("availability = lookup(");
+        assertThat(succeed("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
+        assertNoChanges();
     }
 
     private int changeCount() {
         return swarm().changes();
     }
 
-    private void removeOwnershipLabels() throws RemoteException, InterruptedException {
+    static void removeOwnershipLabels(SimulatedWorld world, String manager)
+            throws RemoteException, InterruptedException {
+        FakeSwarm swarm = world.swarms().iterator().next();
         for (String kind : List.of("nodes", "networks", "secrets", "configs", "services")) {
-            for (ObjectNode object : swarm().objects(kind)) {
+            for (ObjectNode object : swarm.objects(kind)) {
                 String id = object.path("ID").asString(object.path("Id").asString(""));
-                swarm().byHand(kind, id, AdoptTest::stripSkepLabels);
+                swarm.byHand(kind, id, AdoptTest::stripSkepLabels);
             }
         }
-        new EngineApi("one", world.engine("one"))
+        new EngineApi(manager, world.engine(manager))
                 .updateSpec(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
                     stripSkepLabels(EngineJson.object().set("Spec", spec));
                     return spec;

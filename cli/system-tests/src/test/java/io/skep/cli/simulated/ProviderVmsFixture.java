@@ -63,7 +63,7 @@ abstract class ProviderVmsFixture {
     @TempDir
     Path directory;
 
-    private final FakePace clock = new FakePace();
+    final FakePace clock = new FakePace();
     final List<String> changes = new ArrayList<>();
     SimulatedWorld world;
     String failing = "";
@@ -103,7 +103,10 @@ abstract class ProviderVmsFixture {
     }
 
     RunResult run(String... args) {
-        Components components = Components.withFleet(world).with(new VmProvider(world, this::record));
+        return run(Components.withFleet(world).with(new VmProvider(world, this::record)), args);
+    }
+
+    RunResult run(Components components, String... args) {
         return new CommandRunner(directory, Map.of(), clock, () -> components).run(args);
     }
 

@@ -36,7 +36,13 @@ public final class StoredValues {
                 : topology;
     }
 
-    /** Returns a state with what the topology's data sources give now.
+    /** Returns a state in which the topology's {@code moved} blocks have taken effect. */
+    public static State afterMoves(Topology topology, State state, ResourceTypes types) {
+        return MovedResources.of(topology, state, types).state();
+    }
+
+    /**
+     * Returns a state with what the topology's data sources give now.
      *
      * @param orStored whether one that cannot be read keeps its stored values, instead of having none
      */

@@ -2,11 +2,13 @@ package io.skep.cli.command.state;
 
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
+import io.skep.cli.takeover.HostLogin;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.drivers.generic.inventory.HostBlockWriter;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,10 +21,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "adopt",
         description = {
-            "Generate a topology that imports an existing swarm.",
-            "Uses the hosts of the topology in this directory, or discovers them from a manager's address."
+            "Generate a topology that imports an existing swarm, or take over a Terraform state.",
+            "Uses the hosts of the topology in this directory, or discovers them from a manager's address.",
+            "With -terraform, it puts the providers' objects into skep's state, and finds the swarm on their VMs. The Terraform state and the .tf files stay as they are."
         },
-        footer = "  skep adopt -address=192.0.2.10 -user=admin")
+        footer = {
+            "  skep adopt -address=192.0.2.10 -user=admin",
+            "  skep adopt -terraform=. -key=~/.ssh/id_ed25519",
+            "  tofu state pull | skep adopt -terraform=-"
+        })
 public final class AdoptCommand extends TopologyCommand {
     @Option(
             names = "--address",
@@ -49,6 +56,25 @@ public final class AdoptCommand extends TopologyCommand {
     private @Nullable String knownHosts;
 
     @Option(
+            names = "--jump",
+            paramLabel = "ADDRESS",
+            description = "A jump host, with the same SSH settings, through which to reach the nodes.")
+    private @Nullable String jump;
+
+    @Option(
+            names = "--terraform",
+            paramLabel = "STATE",
+            description =
+                    "The state of Terraform or OpenTofu to take over: its directory, a file, or - for standard input.")
+    private @Nullable String terraform;
+
+    @Option(
+            names = "--match",
+            paramLabel = "NODE=CHOICE",
+            description = "With -terraform, the machine of a node: a resource's address, generic, or skip. Repeatable.")
+    private final Map<String, String> matches = new LinkedHashMap<>();
+
+    @Option(
             names = "--out",
             defaultValue = "adopted.hcl",
             paramLabel = "FILE",
@@ -64,9 +90,23 @@ public final class AdoptCommand extends TopologyCommand {
         if (!out.endsWith(".hcl")) {
             throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
+        HostLogin login = new HostLogin(
+                user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts), Optional.ofNullable(jump));
+        if (terraform != null) {
+            return new TakeoverWorkflow(
+                            session,
+                            out,
+                            login,
+                            addresses,
+                            matches,
+                            options.variableInputs(),
+                            options.output().canPrompt())
+                    .run(terraform);
+        }
+        if (!matches.isEmpty()) {
+            throw new UserError("-match needs -terraform.");
+        }
         AdoptWorkflow workflow = new AdoptWorkflow(session, out);
-        HostBlockWriter hostWriter =
-                new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
-        return addresses.isEmpty() ? workflow.adoptFromTopology() : workflow.adoptFromManagers(addresses, hostWriter);
+        return addresses.isEmpty() ? workflow.adoptFromTopology() : workflow.adoptFromManagers(addresses, login);
     }
 }

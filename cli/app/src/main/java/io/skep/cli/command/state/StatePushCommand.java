@@ -10,7 +10,9 @@ import io.skep.plans.core.keys.PulledState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.provider.terraform.TerraformState;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +44,14 @@ public final class StatePushCommand extends ChildCommand {
         BackendConfig backend = skep().backend();
         BackendStateStore store = backend.store();
         String name = file.equals("-") ? "standard input" : file;
-        PulledState document = PulledState.parse(readDocument());
+        byte[] bytes = readDocument();
+        if (TerraformState.isOne(UserFiles.decodeLeniently(bytes))) {
+            throw new UserError(
+                    name
+                            + " is a state of Terraform or OpenTofu, not of skep. Nothing was changed. skep can take it over.",
+                    NextStep.skep("adopt", "-terraform=" + file));
+        }
+        PulledState document = PulledState.parse(bytes);
         State pushed =
                 store.codec().withoutEncryption().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
         backend.requireCanStore(pushed);

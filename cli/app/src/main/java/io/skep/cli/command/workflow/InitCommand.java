@@ -3,7 +3,7 @@ package io.skep.cli.command.workflow;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.drivers.generic.inventory.AnsibleInventoryReader;
-import io.skep.drivers.generic.inventory.HostBlockWriter;
+import io.skep.drivers.generic.inventory.HostBlockLabels;
 import io.skep.drivers.generic.inventory.Inventory;
 import io.skep.drivers.generic.inventory.InventoryHost;
 import io.skep.drivers.generic.inventory.VagrantInventory;
@@ -148,7 +148,7 @@ public final class InitCommand extends ChildCommand {
         List<InventoryHost> remainingManagers = new ArrayList<>(managers);
         TreeMap<String, String> labels = new TreeMap<>();
         for (InventoryHost machine : machines) {
-            String label = HostBlockWriter.uniqueLabel(machine.name(), labels);
+            String label = HostBlockLabels.unique(machine.name(), labels);
             labels.put(label, machine.address());
             String role = remainingManagers.remove(machine) ? "manager" : "worker";
             text.append("host " + ValuePrinter.quote(label) + " {\n" + machine.driverBlock()

@@ -1,0 +1,109 @@
+package io.skep.cli.adopt;
+
+import io.skep.cli.takeover.ObjectAddress;
+import io.skep.cli.takeover.SwarmFiles;
+import io.skep.cli.takeover.VmHostBlocks;
+import io.skep.plans.provider.terraform.TerraformState;
+import io.skep.plans.provider.terraform.TerraformStateCheck;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Collects and renders the summary that {@code skep adopt -terraform} prints. Not thread-safe. */
+public final class TakeoverReport {
+
+    private static final int MAX_LISTED = 10;
+
+    private final List<String> matches = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> beforeReplacement = new ArrayList<>();
+    private String swarm = "";
+
+    public void addNotes(List<String> more) {
+        notes.addAll(more);
+    }
+
+    public void addMatches(VmHostBlocks blocks, List<ObjectAddress> vms) {
+        int width = blocks.hosts().values().stream()
+                .mapToInt(match -> match.node().hostname().length())
+                .max()
+                .orElse(1);
+        blocks.hosts()
+                .forEach((host, match) -> matches.add(("%-" + width + "s  %-15s  %s  ->  %s")
+                        .formatted(
+                                match.node().hostname(),
+                                match.addresses().getFirst(),
+                                match.resource().map(Address::toString).orElse("(no resource)"),
+                                host)));
+        Set<Address> others = vms.stream().map(ObjectAddress::resource).collect(Collectors.toCollection(TreeSet::new));
+        List<Address> matched = blocks.hosts().values().stream()
+                .flatMap(match -> match.resource().stream())
+                .toList();
+        matched.forEach(others::remove);
+        if (!matched.isEmpty()) {
+            beforeReplacement.add(
+                    "Say how a successor's host key gets known: with cloud_init, or with accept_new_host_key = true in the"
+                            + " host's driver block.");
+        }
+        if (!others.isEmpty()) {
+            notes.add("These are no hosts, so they change without a drain: " + Wording.list(others, MAX_LISTED) + ".");
+        }
+        beforeReplacement.addAll(blocks.notes());
+    }
+
+    public void addSwarm(SwarmFiles files) {
+        swarm = "\n" + new AdoptReport(files).text();
+    }
+
+    /**
+     * Returns the summary.
+     *
+     * @param isNew whether this run took the objects over
+     * @param written whether each file that was written had existed
+     * @param buildSteps a line for each provisioner or user data
+     */
+    public String text(
+            TerraformState source,
+            boolean isNew,
+            SortedMap<String, Boolean> written,
+            List<String> buildSteps,
+            String program) {
+        String objects = Wording.count(source.instances().size(), "object") + " of the Terraform state (serial "
+                + source.serial() + ")";
+
+        return (isNew ? "Took over the " + objects + "." : "skep has the " + objects + " already.")
+                + " That state and the .tf files are unchanged.\n"
+                + section(
+                        "Files",
+                        written.entrySet().stream()
+                                .map(file -> (file.getValue() ? "edited " : "wrote  ") + file.getKey())
+                                .toList())
+                + section("Nodes", matches)
+                + swarm
+                + section(
+                        "skep runs no provisioner, and refuses a change that would. Remove these before a VM is replaced or added",
+                        buildSteps)
+                + section("Before a VM is replaced", beforeReplacement)
+                + section("Notes", notes)
+                + section(
+                                "Nothing was changed on any host. Next",
+                                List.of(
+                                        "1. " + program + " plan",
+                                        "2. " + program + " apply",
+                                        "3. " + TerraformStateCheck.RETIRE))
+                        .stripTrailing();
+    }
+
+    private static String section(String title, List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : lines.stream()
+                        .map(line -> "  " + line + "\n")
+                        .collect(Collectors.joining("", "\n" + title + ":\n", ""));
+    }
+}

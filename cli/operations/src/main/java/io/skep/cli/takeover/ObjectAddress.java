@@ -1,0 +1,90 @@
+package io.skep.cli.takeover;
+
+import io.skep.plans.core.state.State;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * An IP address among the attributes of a provider's object.
+ *
+ * @param path the traversal that reads it, such as {@code .network_data[0].ip_address}
+ * @param sensitive whether skep hides that attribute
+ */
+public record ObjectAddress(Address resource, String path, String ip, boolean sensitive) {
+
+    /** No provider says that a type is a machine, but their names do. */
+    private static final Pattern VM_TYPE = Pattern.compile(
+            "(?!.*_(db|sql|rds|redis|database|dns)_).*_(instance|server|droplet|machine|vm|qemu|lxc|container|device)"
+                    + "(_v\\d+|_from_template)?|libvirt_domain");
+
+    private static final Pattern IP =
+            Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}{1,4}(:\\p{XDigit}{0,4}){2,7}");
+    private static final Pattern OF_OTHERS = Pattern.compile(
+            "(?i).*(gateway|\\bgw|dns|nameserver|mask|broadcast|mac_?addr|\\.mac\\b|connection|ports).*");
+    private static final Pattern PRIVATE =
+            Pattern.compile("(10|127|192\\.168|172\\.(1[6-9]|2\\d|3[01])|169\\.254)\\..*");
+
+    /** The order in which to try addresses: IPv4 first, then public before private. */
+    static final Comparator<ObjectAddress> PREFERRED = Comparator.comparing(
+                    (ObjectAddress found) -> found.ip.contains(":"))
+            .thenComparing(found -> PRIVATE.matcher(found.ip).matches())
+            .thenComparingInt(found -> found.path.length())
+            .thenComparing(ObjectAddress::path);
+
+    /** Returns the addresses of the current objects of a state, in the preferred order. */
+    public static List<ObjectAddress> in(State state) {
+        List<ObjectAddress> found = new ArrayList<>();
+        state.resources().forEach((address, stored) -> {
+            if (Kinds.isProviderResource(address.kind()) && !address.isDeposed()) {
+                collect(address, "", ProviderObject.attributes(stored.outputs()), false, found);
+            }
+        });
+        found.sort(PREFERRED);
+        return found;
+    }
+
+    private static void collect(
+            Address resource, String path, Value value, boolean sensitive, List<ObjectAddress> found) {
+        switch (value) {
+            case Value.Masked masked -> collect(resource, path, StoredSecret.content(masked), true, found);
+            case Entries(var entries) ->
+                entries.forEach((key, part) -> collect(
+                        resource,
+                        path + (ValuePrinter.isIdentifier(key) ? "." + key : "[" + ValuePrinter.quote(key) + "]"),
+                        part,
+                        sensitive,
+                        found));
+            case Value.Items(var items) ->
+                IntStream.range(0, items.size())
+                        .forEach(index ->
+                                collect(resource, path + "[" + index + "]", items.get(index), sensitive, found));
+            case Value.Text(String text) -> {
+                if (IP.matcher(text).matches()
+                        && !text.equals("0.0.0.0")
+                        && !OF_OTHERS.matcher(path).matches()) {
+                    found.add(new ObjectAddress(resource, path, text, sensitive));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    public boolean isOfVm() {
+        return VM_TYPE.matcher(resource.kind()).matches();
+    }
+
+    /** Returns the expression that reads the address, given the one for its object. */
+    String expression(String object) {
+        return sensitive ? "nonsensitive(" + object + path + ")" : object + path;
+    }
+}

@@ -1,0 +1,141 @@
+package io.skep.cli.takeover;
+
+import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.format.SourceFileWriter;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.text.UserFiles;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the files of a takeover so that it can start over after a kill. A journal in the data directory has what each file was, and no plan
+ * is made while it exists: the files and the state may disagree until both are written. Not thread-safe.
+ */
+public final class PendingFiles {
+
+    private static final String JOURNAL = "adopt-pending.properties";
+    private static final String WRITTEN = "written:";
+    private static final String BEFORE = "before:";
+
+    private final Path directory;
+    private final Path journal;
+    private final Properties entries = new Properties();
+    private final boolean resumed;
+
+    /** Opens the journal, and undoes what an interrupted run wrote. */
+    public PendingFiles(Path directory, Path dataDirectory) {
+        this.directory = directory;
+        this.journal = dataDirectory.resolve(JOURNAL);
+        this.resumed = Files.exists(journal);
+        if (resumed) {
+            try (InputStream input = Files.newInputStream(journal)) {
+                entries.load(input);
+                restore();
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot undo the interrupted takeover in " + journal, e);
+            }
+        }
+    }
+
+    /** Refuses to go on while a takeover is unfinished. */
+    public static void requireNone(Path dataDirectory) {
+        if (Files.exists(dataDirectory.resolve(JOURNAL))) {
+            throw new UserError(
+                    "`skep adopt -terraform` has not finished, so the files and the state may disagree. Nothing was changed.",
+                    NextStep.manual(
+                            "Run the same `skep adopt` command again. If you have finished its work by hand, delete "
+                                    + dataDirectory.resolve(JOURNAL) + "."));
+        }
+    }
+
+    /** Makes the takeover unfinished, even if it writes no file. */
+    public void begin() {
+        try {
+            Files.createDirectories(journal.getParent());
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            entries.store(bytes, "Format 1. What an unfinished `skep adopt -terraform` has written.");
+            AtomicFile.write(journal, bytes.toByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + journal, e);
+        }
+    }
+
+    /** Creates or replaces a file. A new one that is secret is for its owner alone. */
+    public void write(String name, String text, boolean secret) {
+        Path file = directory.resolve(name);
+        try {
+            boolean exists = Files.exists(file);
+            if (exists && !entries.containsKey(WRITTEN + name)) {
+                entries.setProperty(BEFORE + name, Files.readString(file));
+            }
+            entries.setProperty(WRITTEN + name, entries.getProperty(WRITTEN + name, "") + " " + Sha256.hex(text));
+            begin();
+            if (exists) {
+                SourceFileWriter.write(file, text);
+            } else {
+                AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+                if (!secret) {
+                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + file + ": " + UserFiles.reason(e), e);
+        }
+    }
+
+    /** Returns the names of the files that this run has written, and whether each existed before. */
+    public SortedMap<String, Boolean> written() {
+        return entries.stringPropertyNames().stream()
+                .filter(key -> key.startsWith(WRITTEN))
+                .map(key -> key.substring(WRITTEN.length()))
+                .collect(Collectors.toMap(
+                        name -> name, name -> entries.containsKey(BEFORE + name), (first, _) -> first, TreeMap::new));
+    }
+
+    /** Undoes this run, which has not written the state. An interrupted one may have, so the takeover then stays unfinished. */
+    public void abandon() {
+        try {
+            restore();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot undo the takeover in " + directory, e);
+        }
+        if (!resumed) {
+            finish();
+        }
+    }
+
+    public void finish() {
+        new GeneratedFiles(journal.getParent()).remove(JOURNAL);
+    }
+
+    /** A file that the user has edited since stays as it is. */
+    private void restore() throws IOException {
+        for (String name : written().keySet()) {
+            Path file = directory.resolve(name);
+            String before = entries.getProperty(BEFORE + name);
+            if (Files.exists(file)
+                    && entries.getProperty(WRITTEN + name)
+                            .contains(Sha256.hex(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)))) {
+                if (before == null) {
+                    Files.delete(file);
+                } else {
+                    SourceFileWriter.write(file, before);
+                }
+            }
+        }
+        entries.clear();
+    }
+}

@@ -1,0 +1,143 @@
+package io.skep.cli.takeover;
+
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.runtime.Redactor;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.object.StoredSecret;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.swarm.adopt.AdoptedTopology;
+import io.skep.swarm.adopt.HostBlockEditor;
+import io.skep.swarm.adopt.LiveSwarm;
+import io.skep.swarm.adopt.SecretExtractor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files that declare and import a running swarm. Making them has no side effects.
+ *
+ * @param live the swarm as they describe it
+ * @param topology the text of the file with its objects and the {@code import} blocks
+ * @param edits the new text of each file whose host blocks get an engine and a node
+ * @param variables the values that look like secrets, by the name of the variable that stands for each
+ * @param secrets a line for each value that gave way to a variable or a reference
+ */
+public record SwarmFiles(
+        LiveSwarm live,
+        String topology,
+        SortedMap<String, String> edits,
+        SortedMap<String, String> variables,
+        List<String> secrets) {
+
+    public static final String HOSTS = "hosts.hcl";
+
+    /** Where the {@link #variables} go. skep loads it by its name. */
+    public static final String VARIABLES = "adopted.auto.skepvars";
+
+    public static final String GITIGNORE = ".gitignore";
+
+    private static final int MIN_SECRET_LENGTH = 8;
+
+    /**
+     * Makes the files. An object that a provider's resource manages is left to it.
+     *
+     * @param hostIds the import ID of each host. One that is in the state is not imported.
+     * @param sources the topology's files, with the host blocks
+     */
+    public static SwarmFiles of(
+            LiveSwarm found, Map<Address, String> hostIds, State state, List<SourceFile> sources, Redactor redactor) {
+        Map<String, Address> owners = new HashMap<>();
+        Map<String, String> references = new HashMap<>();
+        state.resources().forEach((address, stored) -> {
+            if (Kinds.isProviderResource(address.kind()) && !address.isDeposed()) {
+                ProviderObject.in(stored.outputs())
+                        .filter(_ -> address.kind().startsWith("docker_"))
+                        .flatMap(object -> Conversions.toText(ValueSchema.part(object.value(), "id")))
+                        .ifPresent(id -> owners.put(id.text(), address));
+                generatedSecrets(stored).forEach(references::putIfAbsent);
+            }
+        });
+        SecretExtractor secrets = new SecretExtractor(
+                references,
+                text -> !redactor.redactOwn(text).equals(text),
+                name -> sources.stream()
+                        .anyMatch(file -> file.text().matches("(?s).*variable\\s+\"?" + name + "\\b.*")));
+        LiveSwarm live = found.withObjects(
+                secrets.extract(found.objects().stream()
+                        .filter(object -> !owners.containsKey(object.id()))
+                        .toList()),
+                found.objects().stream()
+                        .filter(object -> owners.containsKey(object.id()))
+                        .map(object -> object.address() + " stays with " + owners.get(object.id()))
+                        .toList());
+        TreeMap<Address, String> imports = new TreeMap<>();
+        live.hostBlocks()
+                .keySet()
+                .forEach(host -> Stream.of(host, host.engine())
+                        .filter(address -> state.resource(address).isEmpty())
+                        .forEach(address -> imports.put(address, hostIds.getOrDefault(host, ""))));
+        return new SwarmFiles(
+                live,
+                new AdoptedTopology(live, secrets.variables().keySet(), imports).render(),
+                new HostBlockEditor(live.hostBlocks()).edit(sources),
+                secrets.variables(),
+                secrets.replaced());
+    }
+
+    /** Returns the reference to each secret that an object generated, by its text. */
+    private static Map<String, String> generatedSecrets(ResourceState stored) {
+        Map<String, String> references = new TreeMap<>();
+        ProviderObject.attributes(stored.outputs()).entries().forEach((name, value) -> {
+            if (StoredSecret.content(value) instanceof Value.Text(String text)
+                    && text.length() >= MIN_SECRET_LENGTH
+                    && stored.spec().get(name) instanceof Value.Nothing
+                    && !OpaqueValues.containsSecret(stored.spec())) {
+                references.putIfAbsent(text, stored.address() + "." + name);
+            }
+        });
+        return references;
+    }
+
+    /** Returns the text of a directory's {@code .gitignore} with a line for {@link #VARIABLES}, unless it has one. */
+    public static Optional<String> gitignore(Path directory) {
+        Path file = directory.resolve(GITIGNORE);
+        try {
+            String text = Files.exists(file) ? Files.readString(file) : "";
+            return text.lines().map(String::strip).anyMatch(VARIABLES::equals)
+                    ? Optional.empty()
+                    : Optional.of(text + (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + VARIABLES + "\n");
+        } catch (IOException e) {
+            throw new UserError(
+                    "Cannot read " + file + ": " + UserFiles.reason(e) + ". Add " + VARIABLES + " to it, in UTF-8.", e);
+        }
+    }
+
+    /** Returns the text of the file {@link #VARIABLES}. */
+    public String variablesText() {
+        return GeneratedFiles.format(
+                VARIABLES,
+                variables.entrySet().stream()
+                        .map(variable -> variable.getKey() + " = " + ValuePrinter.quote(variable.getValue()) + "\n")
+                        .collect(Collectors.joining(
+                                "", "# Secrets of the adopted swarm. Keep this file out of version control.\n", "")));
+    }
+}

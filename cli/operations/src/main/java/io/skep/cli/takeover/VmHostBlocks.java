@@ -1,0 +1,218 @@
+package io.skep.cli.takeover;
+
+import io.skep.drivers.generic.inventory.HostBlockLabels;
+import io.skep.plans.core.state.State;
+import io.skep.plans.files.GeneratedFiles;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.ValuePrinter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the {@code host} blocks for matched nodes. A block of VMs that are all nodes gets one host block with the same instances, so that
+ * its {@code count} or {@code for_each} goes on deciding the size of the swarm. Not thread-safe.
+ */
+public final class VmHostBlocks {
+
+    /** The types that make up a machine together with the instance that they name in this attribute. */
+    private static final Map<String, String> PARTS =
+            Map.of("linode_instance_disk", "linode_id", "linode_instance_config", "linode_id");
+
+    private final State state;
+    private final HostLogin login;
+    private final List<ObjectAddress> found;
+    private final Map<String, String> blocks = new TreeMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final SortedMap<Address, NodeMatch> hosts = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    public VmHostBlocks(List<NodeMatch> matches, State state, HostLogin login) {
+        this.state = state;
+        this.login = login;
+        this.found = ObjectAddress.in(state);
+        matches.stream()
+                .filter(match -> match.resource().isPresent())
+                .collect(Collectors.groupingBy(match -> blockOf(vm(match)), TreeMap::new, Collectors.toList()))
+                .forEach((block, group) -> {
+                    if (!addRepeated(block, group)) {
+                        group.forEach(this::addSingle);
+                    }
+                });
+        matches.stream().filter(match -> match.resource().isEmpty()).forEach(match -> {
+            String label = HostBlockLabels.unique(match.node().hostname(), blocks);
+            blocks.put(label, login.genericHost(label, match.addresses().getFirst()));
+            hosts.put(Address.of(Kinds.HOST, label), match);
+        });
+    }
+
+    /** Returns the formatted blocks, without their engines and nodes. */
+    public String text() {
+        return GeneratedFiles.format(SwarmFiles.HOSTS, String.join("\n", blocks.values()));
+    }
+
+    public SortedMap<Address, NodeMatch> hosts() {
+        return hosts;
+    }
+
+    /** Returns what the user must add before a VM is replaced. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    private static Address vm(NodeMatch match) {
+        return match.resource().orElseThrow();
+    }
+
+    private static String blockOf(Address address) {
+        return reference(address.levels().stream().map(Address::block).toList());
+    }
+
+    private static String reference(List<Address> levels) {
+        return levels.stream()
+                .map(level -> level.block()
+                        + level.key()
+                                .map(key -> "[" + key.replace("${", "$${").replace("%{", "%%{") + "]")
+                                .orElse(""))
+                .collect(Collectors.joining("."));
+    }
+
+    /** Adds one block for the whole group, if it has every instance of its VMs' block, and their settings read alike. */
+    private boolean addRepeated(String block, List<NodeMatch> group) {
+        List<Address> levels = vm(group.getFirst()).levels();
+        List<Address> keyed =
+                levels.stream().filter(level -> level.key().isPresent()).toList();
+        long instances = state.resources().keySet().stream()
+                .filter(address -> blockOf(address).equals(block))
+                .count();
+        if (keyed.size() != 1 || instances != group.size()) {
+            return false;
+        }
+        int depth = levels.indexOf(keyed.getFirst());
+        boolean counted = !keyed.getFirst().key().orElseThrow().startsWith("\"");
+        Function<NodeMatch, String> keyOf =
+                match -> vm(match).levels().get(depth).key().orElseThrow();
+        String key = counted ? "count.index" : "each.key";
+        Function<NodeMatch, Function<Address, String>> references =
+                match -> address -> reference(address.levels().stream()
+                        .map(level -> level.key().equals(Optional.of(keyOf.apply(match)))
+                                ? level.keyed(Optional.of(key))
+                                : level)
+                        .toList());
+        Optional<String> settings = settings(group.getFirst(), references.apply(group.getFirst())).stream()
+                .filter(text -> group.stream()
+                        .allMatch(match ->
+                                settings(match, references.apply(match)).contains(text)))
+                .findFirst();
+        if (settings.isEmpty()) {
+            return false;
+        }
+        String label = HostBlockLabels.unique(
+                levels.stream()
+                        .map(Address::name)
+                        .filter(name -> levels.size() == 1 || !name.equals("this"))
+                        .collect(Collectors.joining("-")),
+                blocks);
+        String all = reference(
+                levels.subList(0, depth + 1).stream().map(Address::block).toList());
+        group.forEach(match -> add(Address.of(Kinds.HOST, label).keyed(Optional.of(keyOf.apply(match))), match));
+        // A host is named by its key alone, which another block may have too.
+        boolean clashes = !counted && !group.stream().map(keyOf).map(names::add).reduce(true, Boolean::logicalAnd);
+        blocks.put(
+                label,
+                hostBlock(
+                        label,
+                        (counted ? "count = length(" + all + ")\n" : "for_each = toset(keys(" + all + "))\n")
+                                + (clashes ? "name = \"" + label + "-${each.key}\"\n" : "") + "\n",
+                        settings.get()));
+        return true;
+    }
+
+    private void addSingle(NodeMatch match) {
+        String label = HostBlockLabels.unique(vm(match).dashedName(), blocks);
+        add(Address.of(Kinds.HOST, label), match);
+        blocks.put(
+                label,
+                hostBlock(
+                        label,
+                        "",
+                        settings(match, address -> reference(address.levels())).getFirst()));
+    }
+
+    private void add(Address host, NodeMatch match) {
+        hosts.put(host, match);
+        if (attributesWith(match, match.addresses()).isEmpty()) {
+            notes.add(host + " has a fixed address, because no attribute of " + vm(match) + " holds it.");
+        }
+        if (advertisesOther(match, match.addresses().getFirst())
+                && attributesWith(match, List.of(match.node().address())).isEmpty()) {
+            notes.add(host + " is in the swarm as " + match.node().address() + ", which no attribute of " + vm(match)
+                    + " holds. Set its private_address.");
+        }
+    }
+
+    private String hostBlock(String label, String repetition, String settings) {
+        return "host " + ValuePrinter.quote(label) + " {\n" + repetition + "driver \"provider\" {\n" + settings
+                + login.text() + "}\n}\n";
+    }
+
+    /** Returns each way to write the settings that tie a host to its VM, the preferred one first. */
+    private List<String> settings(NodeMatch match, Function<Address, String> reference) {
+        String vm = reference.apply(vm(match));
+        List<String> parts = partsOf(vm(match)).map(reference).toList();
+        String resource =
+                "resource = " + vm + "\n" + (parts.isEmpty() ? "" : "parts = [" + String.join(", ", parts) + "]\n");
+        Optional<String> internal = attributesWith(match, List.of(match.node().address())).stream()
+                .findFirst()
+                .map(address -> "private_address = " + address.expression(vm) + "\n");
+        BiFunction<String, String, String> text = (address, ip) -> resource + "address = " + address + "\n"
+                + internal.filter(_ -> advertisesOther(match, ip)).orElse("");
+        List<ObjectAddress> addresses = attributesWith(match, match.addresses());
+        return addresses.isEmpty()
+                ? List.of(text.apply(
+                        ValuePrinter.quote(match.addresses().getFirst()),
+                        match.addresses().getFirst()))
+                : addresses.stream()
+                        .map(address -> text.apply(address.expression(vm), address.ip()))
+                        .toList();
+    }
+
+    private static boolean advertisesOther(NodeMatch match, String address) {
+        return !match.node().address().isEmpty() && !match.node().address().equals(address);
+    }
+
+    private List<ObjectAddress> attributesWith(NodeMatch match, List<String> addresses) {
+        return found.stream()
+                .filter(address -> address.resource().equals(vm(match)) && addresses.contains(address.ip()))
+                .toList();
+    }
+
+    private Stream<Address> partsOf(Address vm) {
+        return state.resources().keySet().stream()
+                .filter(address -> !address.isDeposed()
+                        && PARTS.containsKey(address.kind())
+                        && attribute(address, Objects.requireNonNull(PARTS.get(address.kind())))
+                                .equals(attribute(vm, "id")));
+    }
+
+    private Optional<Value.Text> attribute(Address resource, String name) {
+        return state.resource(resource)
+                .flatMap(stored -> ProviderObject.in(stored.outputs()))
+                .flatMap(object -> Conversions.toText(ValueSchema.part(object.value(), name)));
+    }
+}

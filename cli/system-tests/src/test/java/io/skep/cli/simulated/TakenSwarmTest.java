@@ -1,0 +1,182 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.CommandRunner;
+import io.skep.cli.components.Components;
+import io.skep.cli.connection.HostConnections;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.drivers.simulated.SimulatedDriver;
+import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Takes over a swarm on a provider's VMs from a Terraform state, which skep writes for the purpose before it forgets them. */
+class TakenSwarmTest extends ProviderVmsFixture {
+
+    private static final String CONFIGURATION =
+            TOPOLOGY.substring(TOPOLOGY.indexOf("terraform {"), TOPOLOGY.indexOf("host \"all\""));
+    private static final List<String> ADOPT = List.of("adopt", "-terraform=.", "-known-hosts=known_hosts");
+
+    private String state;
+    private String input = "";
+
+    @BeforeEach
+    void handToTerraform() throws Exception {
+        edit("replicas = 4", "replicas = 4\nenv = { DB_PASSWORD = \"hunter2\", MODE = \"fast\" }");
+        apply();
+        state = run("state", "pull", "-terraform").out();
+        AdoptTest.removeOwnershipLabels(world, "alpha");
+        LocalDirectory.deleteRecursively(directory.resolve(".skep"));
+        Files.delete(directory.resolve("main.hcl"));
+        Files.writeString(directory.resolve("main.tf"), CONFIGURATION);
+        Files.writeString(directory.resolve("terraform.tfstate"), state);
+        knowAllBut("");
+    }
+
+    private void knowAllBut(String names) throws IOException {
+        Files.write(
+                directory.resolve("known_hosts"),
+                world.machines().all().stream()
+                        .filter(machine -> !machine.tag().name().matches(names))
+                        .map(machine -> machine.address() + " ssh-ed25519 AAAA")
+                        .toList());
+    }
+
+    /** The simulated fleet finds a machine by its host key, which stands in for a lookup in known_hosts here. */
+    private Entries withHostKey(Entries outputs) {
+        return world.machines().all().stream()
+                .filter(machine -> outputs.get("address").equals(Values.text(machine.address())))
+                .map(machine ->
+                        outputs.with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + machine.number())))
+                .findFirst()
+                .orElse(outputs);
+    }
+
+    @Override
+    RunResult run(Components components, String... args) {
+        Components routed = new Components(
+                components.resourceTypes(),
+                components.blocks(),
+                components.rules(),
+                (_, _) -> new HostConnections() {
+                    @Override
+                    public Looking connectReadOnly(Address host, Entries outputs)
+                            throws RemoteException, InterruptedException {
+                        return world.connectReadOnly(host, withHostKey(outputs));
+                    }
+
+                    @Override
+                    public Connection connect(Address host, Entries outputs)
+                            throws RemoteException, InterruptedException {
+                        return world.connect(host, withHostKey(outputs));
+                    }
+
+                    @Override
+                    public void close() {}
+                },
+                components.providers());
+        return new CommandRunner(directory, Map.of(), clock, () -> routed)
+                .runWithInput(input.getBytes(StandardCharsets.UTF_8), args);
+    }
+
+    private String adopt(int exitCode, String... more) {
+        RunResult result = run(Stream.concat(ADOPT.stream(), Stream.of(more)).toArray(String[]::new));
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exitCode);
+        return (result.out() + result.err()).replaceAll("\\s+", " ");
+    }
+
+    private void assertOnlyImports() {
+        int before = world.swarms().iterator().next().changes();
+        assertThat(apply()).contains("0 added, 0 changed, 0 destroyed");
+        assertThat(world.swarms().iterator().next().changes()).isEqualTo(before);
+        assertThat(changes).isEmpty();
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(directory.resolve(file));
+    }
+
+    @Test
+    void three_commands_take_the_swarm_over_and_its_block_still_decides_its_size() throws IOException {
+        assertThat(adopt(0))
+                .contains("fake_vm.all[\"delta\"] -> host.all[\"delta\"]", "DB_PASSWORD is var.web_db_password")
+                .doesNotContain("hunter2");
+
+        assertOnlyImports();
+        assertThat(read("hosts.hcl")).contains("for_each = toset(keys(fake_vm.all))", "fake_vm.all[each.key].ip");
+        assertThat(read("adopted.hcl")).contains("\"fast\"").doesNotContain("hunter2");
+        assertThat(read(".gitignore")).contains("adopted.auto.skepvars");
+        assertThat(Files.getPosixFilePermissions(directory.resolve("adopted.auto.skepvars")))
+                .hasSize(2);
+        assertThat(adopt(0)).contains("did not look for a swarm");
+        Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace("\"echo\"", "\"echo\", \"foxtrot\""));
+        apply();
+        assertThat(succeed("state", "show", "node.all[\"foxtrot\"]")).contains("worker");
+    }
+
+    @Test
+    void a_pending_update_goes_batch_by_batch() throws IOException {
+        Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace("memory   = 1", "memory   = 2"));
+
+        assertThat(adopt(0)).contains("Changes are pending");
+        apply();
+
+        assertThat(changes).hasSize(5).allMatch(change -> change.matches("update (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void without_known_host_keys_it_takes_the_objects_and_finds_the_swarm_later() throws IOException {
+        knowAllBut(".*");
+        assertThat(adopt(0)).contains("No swarm found", "ssh-keyscan");
+        assertThat(succeed("plan")).contains("No changes.");
+        knowAllBut("echo");
+        assertThat(adopt(1)).contains("Cannot reach every node", "echo: no known host key");
+        assertThat(directory.resolve("hosts.hcl")).doesNotExist();
+
+        assertThat(adopt(0, "-match=echo=skip"))
+                .contains("These are no hosts, so they change without a drain: fake_vm.all[\"echo\"]");
+
+        assertOnlyImports();
+        assertThat(read("hosts.hcl")).contains("host \"all-delta\"").doesNotContain("for_each");
+    }
+
+    @Test
+    void asks_about_a_node_that_no_vm_of_the_state_has() throws IOException {
+        Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace(", \"echo\"", ""));
+
+        assertThat(adopt(1, "-input=false")).contains("-match=echo=CHOICE", "the state may be stale");
+        assertThat(directory.resolve("skep.hcl")).doesNotExist();
+        input = "1\n";
+        assertThat(adopt(0)).contains("Which machine does the node echo run on?", "(no resource) -> host.echo");
+
+        assertThat(read("hosts.hcl")).contains("driver \"generic\"");
+    }
+
+    @Test
+    void uses_the_hosts_that_the_topology_declares() throws IOException {
+        String hosts = TOPOLOGY.substring(TOPOLOGY.indexOf("host \"all\""), TOPOLOGY.indexOf("engine {}")) + "}\n";
+        Files.delete(directory.resolve("main.tf"));
+        Files.writeString(directory.resolve("main.hcl"), CONFIGURATION + hosts);
+
+        assertThat(adopt(0)).contains("edited main.hcl");
+        Files.delete(directory.resolve("adopted.hcl"));
+        Files.delete(directory.resolve("adopted.auto.skepvars"));
+        Files.writeString(directory.resolve("main.hcl"), CONFIGURATION + hosts);
+        succeed("adopt");
+
+        assertOnlyImports();
+    }
+}

@@ -1,0 +1,108 @@
+package io.skep.plans.provider.terraform;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.Wording;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Reports a Terraform state beside the topology that skep has not taken over, or that still lists what skep manages. */
+public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirectory) {
+
+    /** How to leave the objects to skep alone. Without its state, Terraform would create them all again, but skep ignores this version. */
+    public static final String RETIRE =
+            "Write terraform { required_version = \"< 0.1\" } into a file retired.tf, so that Terraform"
+                    + " refuses to run here. Then move its state to a safe place: it holds secrets in clear.";
+
+    private static final int MAX_LISTED = 5;
+
+    public static TerraformStateCheck in(Path directory, Workspace workspace) {
+        return new TerraformStateCheck(new TerraformDirectory(directory, workspace.name()), workspace.directory());
+    }
+
+    /** Returns the diagnostics for a plan. The state is loaded only if Terraform has one. */
+    public List<Diagnostic> check(Plan plan, Supplier<Optional<State>> stored) {
+        List<Address> created = plan.changes().stream()
+                .filter(change -> change instanceof Change.Create
+                        && Kinds.isProviderResource(change.address().kind()))
+                .map(Change::address)
+                .toList();
+        Supplier<State> state = () -> stored.get().orElseGet(() -> State.empty("", plan.topology()));
+        TerraformDirectory.BackendBlock backend = terraform.backend();
+        Path file = terraform.stateFile(backend);
+        Optional<String> text = TerraformDirectory.readIfPresent(file).filter(content -> !content.isBlank());
+        if (text.isEmpty()) {
+            return backend.isLocal() || created.isEmpty() || hasObjects(state.get())
+                    ? List.of()
+                    : List.of(notTakenOver("Terraform has a state for this directory in its " + backend.type()
+                            + " backend, and skep has not taken it over. This plan may create its objects again."));
+        }
+        String name = terraform.directory().relativize(file).toString();
+        TerraformState theirs;
+        try {
+            theirs = TerraformState.parse(text.get(), name);
+        } catch (UserError e) {
+            return List.of(notTakenOver("skep cannot tell whether it manages what Terraform does. " + e.getMessage()));
+        }
+        return theirs.instances().isEmpty() ? List.of() : List.of(compare(theirs, name, state.get(), created, plan));
+    }
+
+    private static boolean hasObjects(State state) {
+        return state.resources().keySet().stream().anyMatch(address -> Kinds.isProviderResource(address.kind()));
+    }
+
+    private Diagnostic compare(TerraformState theirs, String name, State state, List<Address> created, Plan plan) {
+        Map<Boolean, List<Address>> managed = theirs.instances().stream()
+                .map(TerraformState.Instance::address)
+                .collect(Collectors.partitioningBy(
+                        address -> state.resource(address).isPresent()));
+        Optional<TakeoverRecord> record =
+                TakeoverRecord.read(dataDirectory, state).filter(found -> found.isOf(theirs));
+        List<Address> again = Objects.requireNonNull(managed.get(false)).stream()
+                .filter(address -> created.contains(address)
+                        && record.filter(found -> found.lists(address)).isEmpty())
+                .toList();
+        if (!again.isEmpty()) {
+            String detail = "This plan creates " + Wording.list(again, MAX_LISTED) + " again: " + name
+                    + " has them already, and skep has not taken them over.";
+            // A topology that worked beside such a state is not refused. Only a takeover makes skep read these files.
+            boolean readsTerraformFiles = plan.sources().keySet().stream()
+                    .anyMatch(file -> !file.contains("/") && SourceRange.isTerraformFile(file));
+            return readsTerraformFiles
+                    ? Diagnostic.error("Terraform state not taken over", detail)
+                            .with(NextStep.skep("adopt", "-terraform=."))
+                    : notTakenOver(detail);
+        }
+        if (record.isPresent() && theirs.serial() > record.get().serial()) {
+            return Diagnostic.warning(
+                            "Terraform state has changed",
+                            name + " has serial " + theirs.serial() + ", and skep took it over at serial "
+                                    + record.get().serial() + ". Each tool may undo the other's changes.")
+                    .withHint("If Terraform has applied since, run `skep adopt -terraform=.` again. " + RETIRE);
+        }
+        return record.isPresent() || !Objects.requireNonNull(managed.get(true)).isEmpty()
+                ? Diagnostic.warning("Terraform state not retired", name + " still lists objects that skep manages.")
+                        .withHint(RETIRE)
+                : notTakenOver(name + " has " + Wording.count(theirs.instances().size(), "object")
+                        + " that skep does not manage.");
+    }
+
+    private static Diagnostic notTakenOver(String detail) {
+        return Diagnostic.warning("Terraform state not taken over", detail)
+                .withHint(
+                        "To take it over, run `skep adopt -terraform=.`. To keep the two apart, give each a directory of its own.");
+    }
+}

@@ -1,0 +1,123 @@
+package io.skep.swarm.adopt;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.swarm.document.AdoptedResource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
+public final class SecretExtractor {
+
+    /** The fields that hold text of the user's own. The others hold names and options. */
+    private static final Set<String> FIELDS =
+            Set.of("env", "command", "args", "labels", "container_labels", "health", "log", "value");
+
+    private static final String WORD = "passw|passphrase|secret|token|credential|(api|access|private).?key";
+    private static final Pattern NAME =
+            Pattern.compile("(?i)" + WORD + "|basicauth|[_.-](pass|pwd|key|salt)$|requirepass");
+    private static final Pattern CONTENT = Pattern.compile("(?i)://[^/\\s:@]*:[^/\\s@]+@|PRIVATE KEY-----|(" + WORD
+            + ")\\w*(?<!_file)\"?\\s*[=:]\\s*\"?[^\\s\"/$]|requirepass\\s+\\S");
+    private static final Pattern HARMLESS =
+            Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
+
+    private final Map<String, String> expressions;
+    private final Predicate<String> isKnownSecret;
+    private final Predicate<String> isTaken;
+    private final SortedMap<String, String> variables = new TreeMap<>();
+    private final SortedSet<String> replaced = new TreeSet<>();
+
+    /**
+     * Creates an extractor.
+     *
+     * @param references the expression for each secret that the topology already has
+     * @param isKnownSecret whether a text holds a secret, whatever it looks like
+     * @param isTaken whether the topology has a variable of a name
+     */
+    public SecretExtractor(Map<String, String> references, Predicate<String> isKnownSecret, Predicate<String> isTaken) {
+        this.expressions = new HashMap<>(references);
+        this.isKnownSecret = isKnownSecret;
+        this.isTaken = isTaken;
+    }
+
+    /** Returns the objects without their secrets. A secret that appears under a telling name is also replaced where it does not. */
+    public List<AdoptedResource> extract(List<AdoptedResource> objects) {
+        objects.forEach(this::extract);
+        return objects.stream().map(this::extract).toList();
+    }
+
+    /** Returns the value of each new variable, by name. */
+    public SortedMap<String, String> variables() {
+        return variables;
+    }
+
+    /** Returns a line for each value that was replaced. */
+    public List<String> replaced() {
+        return List.copyOf(replaced);
+    }
+
+    private AdoptedResource extract(AdoptedResource object) {
+        TreeMap<String, Value> body = new TreeMap<>(object.body().entries());
+        body.replaceAll((field, value) ->
+                FIELDS.contains(field) ? extract(object.address().name(), field, value) : value);
+        return object.withBody(new Entries(body));
+    }
+
+    private Value extract(String owner, String name, Value value) {
+        if (value instanceof Entries(var entries)) {
+            TreeMap<String, Value> parts = new TreeMap<>(entries);
+            parts.replaceAll((key, part) -> extract(owner, key, part));
+            return new Entries(parts);
+        } else if (value instanceof Items(var items)) {
+            // An option names the argument after it.
+            return new Items(IntStream.range(0, items.size())
+                    .mapToObj(index -> extract(
+                            owner,
+                            index > 0
+                                            && items.get(index - 1) instanceof Text(String option)
+                                            && option.matches("-[\\w.-]+")
+                                    ? option
+                                    : name,
+                            items.get(index)))
+                    .toList());
+        } else if (value instanceof Text(String text) && isSecret(name, text)) {
+            String expression = expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text));
+            replaced.add(owner + ": " + name + " is " + expression);
+            return HclBlockWriter.expression(expression);
+        }
+        return value;
+    }
+
+    private boolean isSecret(String name, String text) {
+        return expressions.keySet().stream()
+                        .anyMatch(known -> known.length() < 8 ? text.equals(known) : text.contains(known))
+                || isKnownSecret.test(text)
+                || CONTENT.matcher(text).find()
+                || (NAME.matcher(name).find()
+                        && !text.startsWith("--")
+                        && !name.matches("(?i).*[_-]file")
+                        && !HARMLESS.matcher(text).matches());
+    }
+
+    private String declare(String owner, String name, String text) {
+        String base = (owner + "_" + name).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
+        String variable = base;
+        for (int number = 2; variables.containsKey(variable) || isTaken.test(variable); number++) {
+            variable = base + "_" + number;
+        }
+        variables.put(variable, text);
+        return variable;
+    }
+}

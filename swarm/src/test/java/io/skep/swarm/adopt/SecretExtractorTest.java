@@ -1,0 +1,57 @@
+package io.skep.swarm.adopt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.service.spec.ServiceSchema;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SecretExtractorTest {
+
+    private final SecretExtractor extractor =
+            new SecretExtractor(Map.of("amber7walnut", "random_password.db.result"), _ -> false, "web_token"::equals);
+
+    private String written(Map<String, Value> body) {
+        AdoptedResource service = new AdoptedResource(
+                Address.of("service", "web"), ServiceSchema.SCHEMA, Entries.of(body), "id", List.of());
+        return new HclBlockWriter(Set.of())
+                .block(extractor.extract(List.of(service)).getFirst(), true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DB_PASSWORD      | hunter2                    | var.web_db_password
+            TOKEN            | abc123                     | var.web_token_2
+            APP_KEY          | base64:abc                 | var.web_app_key
+            DATABASE_URL     | postgres://ann:x@db/shop   | var.web_database_url
+            OPTS             | -Dapi.key=abc              | var.web_opts
+            DSN              | ann:amber7walnut@tcp(db)   | var.web_dsn
+            PW               | amber7walnut               | random_password.db.result
+            DB_PASSWORD_FILE | /run/secrets/db            | "/run/secrets/db"
+            USE_TOKEN        | true                       | "true"
+            UPSTREAM         | http://api:8080/a@b        | "http://api:8080/a@b"
+            """)
+    void a_variable_of_the_environment_is_written_as(String name, String value, String expected) {
+        assertThat(written(Map.of("env", Values.textEntries(Map.of(name, value)))))
+                .contains(name + " = " + expected);
+    }
+
+    @Test
+    void an_option_names_its_argument_and_the_same_text_is_hidden_elsewhere() {
+        String text = written(Map.of(
+                "args", Values.texts(List.of("--port", "6379", "--requirepass", "hunter2hunter2")),
+                "command", Values.texts(List.of("login hunter2hunter2"))));
+
+        assertThat(text).contains("\"6379\"", "\"--requirepass\"").doesNotContain("hunter2");
+        assertThat(extractor.variables()).containsEntry("web_requirepass", "hunter2hunter2");
+    }
+}
