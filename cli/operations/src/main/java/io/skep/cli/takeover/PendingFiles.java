@@ -31,6 +31,7 @@ public final class PendingFiles {
     private static final String BEFORE = "before:";
 
     private final Path directory;
+    private final Path dataDirectory;
     private final Path journal;
     private final Properties entries = new Properties();
     private final boolean resumed;
@@ -38,6 +39,7 @@ public final class PendingFiles {
     /** Opens the journal, and undoes what an interrupted run wrote. */
     public PendingFiles(Path directory, Path dataDirectory) {
         this.directory = directory;
+        this.dataDirectory = dataDirectory;
         this.journal = dataDirectory.resolve(JOURNAL);
         this.resumed = Files.exists(journal);
         if (resumed) {
@@ -64,7 +66,7 @@ public final class PendingFiles {
     /** Makes the takeover unfinished, even if it writes no file. */
     public void begin() {
         try {
-            Files.createDirectories(journal.getParent());
+            Files.createDirectories(dataDirectory);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             entries.store(bytes, "Format 1. What an unfinished `skep adopt -terraform` has written.");
             AtomicFile.write(journal, bytes.toByteArray());
@@ -118,7 +120,7 @@ public final class PendingFiles {
     }
 
     public void finish() {
-        new GeneratedFiles(journal.getParent()).remove(JOURNAL);
+        new GeneratedFiles(dataDirectory).remove(JOURNAL);
     }
 
     /** A file that the user has edited since stays as it is. */

@@ -254,7 +254,7 @@ public record TakenObjects(TerraformState source, Providers providers) {
                 .filter(instance -> instance.address().equals(drafted.address()))
                 .flatMap(instance -> instance.dependencies().stream())
                 .collect(Collectors.toSet());
-        SortedSet<Address> dependencies = new TreeSet<>(drafted.dependencies());
+        TreeSet<Address> dependencies = new TreeSet<>(drafted.dependencies());
         taken.stream()
                 .filter(other -> !other.equals(drafted.address()) && blocks.contains(TerraformState.blockOf(other)))
                 .forEach(dependencies::add);

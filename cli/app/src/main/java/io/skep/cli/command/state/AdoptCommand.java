@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "adopt",
         description = {
-            "Generate a topology that imports an existing swarm, or take over a Terraform state.",
-            "Uses the hosts of the topology in this directory, or discovers them from a manager's address.",
+            "Take over an existing swarm, or a Terraform state.",
+            "Generates a topology that imports the swarm. Uses the hosts of the topology in this directory, or discovers them from a manager's address.",
             "With -terraform, it puts the providers' objects into skep's state, and finds the swarm on their VMs. The Terraform state and the .tf files stay as they are."
         },
         footer = {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Print the state as a JSON document.",
             "skep state push reads this format. Sensitive values appear only as salted hashes, and generated keys are encrypted. The secrets of providers' resources appear in full."
         },
-        footer = {"  skep state pull", "  skep state pull -terraform | tofu state push -"})
+        footer = {"  skep state pull", "  skep state pull -terraform"})
 public final class StatePullCommand extends ChildCommand {
     @Option(
             names = "--terraform",
