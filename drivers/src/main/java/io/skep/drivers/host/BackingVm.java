@@ -1,6 +1,7 @@
 package io.skep.drivers.host;
 
 import io.skep.drivers.Site;
+import io.skep.drivers.support.SshSettings;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.diff.IgnoreChanges;
@@ -15,25 +16,39 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The provider's resource that is a host's machine, as the host's {@code driver "provider"} block names it. The host is replaced
- * with that resource, and restarted by its updates.
+ * with that resource or one of its parts, and restarted by their updates.
  *
+ * @param parts the other resources that make up the machine, such as its boot disk
  * @param liveAttributes the attributes whose update leaves the machine running
+ * @param acceptsNewHostKey whether the key that a new machine presents is trusted
  */
-public record BackingVm(Address resource, List<String> liveAttributes, Optional<Address> cloudInit) {
+public record BackingVm(
+        Address resource,
+        List<Address> parts,
+        List<String> liveAttributes,
+        Optional<Address> cloudInit,
+        boolean acceptsNewHostKey) {
 
     /** The setting, and the observed value, with the address under which the state has the resource after any moves. */
     static final String FOUND_AT = "found_at";
 
-    private static final String RESOURCE_PATH = "settings[\"" + VmReference.RESOURCE + "\"]";
+    static final String RESOURCE_PATH = "settings[\"" + VmReference.RESOURCE + "\"]";
 
-    private record Settings(String resource, List<String> liveAttributes, Optional<String> cloudInit) {
+    private record Settings(
+            String resource,
+            List<String> parts,
+            List<String> liveAttributes,
+            Optional<String> cloudInit,
+            boolean acceptNewHostKey) {
         private static final SpecReader<Settings> READER = SpecReader.of(Settings.class);
     }
 
@@ -53,25 +68,37 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
         Settings read = Settings.READER.read(settings);
         return new BackingVm(
                 Address.parse(foundAt.orElse(read.resource())),
+                read.parts().stream().map(Address::parse).toList(),
                 read.liveAttributes(),
-                read.cloudInit().map(name -> Address.parseReference(Kinds.CLOUD_INIT, name)));
+                read.cloudInit().map(name -> Address.parseReference(Kinds.CLOUD_INIT, name)),
+                read.acceptNewHostKey());
+    }
+
+    /** Returns the resource, and then its parts. */
+    public List<Address> resources() {
+        return Stream.concat(Stream.of(resource), parts.stream()).toList();
     }
 
     /**
-     * Returns a host block that depends on no other instance of its VM's block than those that it reads. A reference through
-     * {@code each.value} or a local depends on all instances, which would make every VM wait for every drain.
+     * Returns a host block that depends on no other instances of its VM's blocks than those that it reads. A reference through
+     * {@code each.value}, a local or a module depends on all instances, which would make every VM wait for every drain.
      */
     public static EvaluatedBlock withoutOtherVms(EvaluatedBlock block) {
-        Optional<Address> vm = VmReference.referencedBy(OpaqueValues.entry(
-                OpaqueValues.entry(block.body().get("driver"), VmReference.DRIVER), VmReference.RESOURCE));
-        if (vm.isEmpty()) {
+        Value driver = OpaqueValues.entry(block.body().get("driver"), VmReference.DRIVER);
+        List<Address> own = Stream.concat(
+                        VmReference.referencedBy(OpaqueValues.entry(driver, VmReference.RESOURCE)).stream(),
+                        VmReference.allReferencedBy(OpaqueValues.entry(driver, VmReference.PARTS)).stream())
+                .toList();
+        if (own.isEmpty()) {
             return block;
         }
         List<String> read = OpaqueValues.origins(List.of(block.body())).stream()
                 .map(Value.Origin::resource)
                 .toList();
         TreeSet<Address> dependencies = new TreeSet<>(block.dependencies());
-        dependencies.removeIf(other -> other.block().equals(vm.get().block()) && !read.contains(other.toString()));
+        dependencies.removeIf(other ->
+                own.stream().anyMatch(vm -> other.is(vm.kind()) && other.name().equals(vm.name()))
+                        && !read.contains(other.toString()));
         return new EvaluatedBlock(
                 block.address(),
                 block.body(),
@@ -82,17 +109,29 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
                 block.files());
     }
 
-    /** Returns whether the plan destroys or replaces the VM. */
+    /** Returns a copy that also has the parts of another. */
+    public BackingVm withPartsOf(BackingVm other) {
+        List<Address> both =
+                Stream.concat(parts.stream(), other.parts.stream()).distinct().toList();
+        return new BackingVm(resource, both, liveAttributes, cloudInit, acceptsNewHostKey);
+    }
+
+    /** Returns whether the plan destroys or replaces the VM or one of its parts. */
     public boolean isDestroyed(PlanContext context) {
-        return context.change(resource) instanceof Change.Delete || context.change(resource) instanceof Change.Replace;
+        return resources().stream()
+                .map(context::change)
+                .anyMatch(change -> change instanceof Change.Delete || change instanceof Change.Replace);
     }
 
     /**
      * Returns the difference by which a change restarts the host. The protocol does not say whether an update reboots a machine,
-     * so every update counts unless it changes only live attributes.
+     * so every update counts unless it changes only live attributes. So does a new part.
      */
     public Optional<Difference> restart(Change change) {
-        if (!(change instanceof Change.Update update) || !update.address().equals(resource)) {
+        if (change instanceof Change.Create && parts.contains(change.address())) {
+            return Optional.of(restartBy(change.address(), List.of()));
+        }
+        if (!(change instanceof Change.Update update) || !resources().contains(update.address())) {
             return Optional.empty();
         }
         List<String> paths = update.differences().stream()
@@ -101,12 +140,19 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
                 .toList();
         return paths.isEmpty() && !update.differences().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Difference(
-                        RESOURCE_PATH,
-                        new Text(resource.toString()),
-                        new Text(resource + ", which may restart"
-                                + (paths.isEmpty() ? "" : " for " + Wording.list(paths, 5))),
-                        false));
+                : Optional.of(restartBy(update.address(), paths));
+    }
+
+    private Difference restartBy(Address changed, List<String> paths) {
+        List<String> causes = changed.equals(resource)
+                ? paths
+                : List.of(changed + (paths.isEmpty() ? "" : " (" + Wording.list(paths, 5) + ")"));
+        return new Difference(
+                RESOURCE_PATH,
+                new Text(resource.toString()),
+                new Text(
+                        resource + ", which may restart" + (causes.isEmpty() ? "" : " for " + Wording.list(causes, 5))),
+                false);
     }
 
     /** Returns a host's observed values with the address at which the refresh found its VM, if it has one. */
@@ -140,6 +186,9 @@ public record BackingVm(Address resource, List<String> liveAttributes, Optional<
                     .anyMatch(difference -> difference.path().equals("access[\"" + name + "\"]"))) {
                 outputs.put(name, OpaqueValues.containsUnknown(access.get(name)) ? Value.NOTHING : access.get(name));
             }
+        }
+        if (outputs.containsKey("port") && access.get("port") instanceof Value.Nothing) {
+            outputs.put("port", Values.number(SshSettings.of(Entries.NONE).portOrDefault()));
         }
         if (access.get("private_address") instanceof Value.Nothing && outputs.containsKey("address")) {
             outputs.put("private_address", outputs.get("address"));

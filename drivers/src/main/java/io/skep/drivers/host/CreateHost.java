@@ -48,7 +48,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
         if (!hostDriver.adopts()) {
             context.expectBoot(address);
         }
-        return HostKeyStage.keepTrust(HostType.outputsOf(site, name, host), context.outputs(address));
+        return AcceptHostKey.keepTrust(site, driver, HostType.outputsOf(site, name, host), context.outputs(address));
     }
 
     /** Returns the local setup that the hosts created by a plan need, in the order in which it must run. Read-only. */

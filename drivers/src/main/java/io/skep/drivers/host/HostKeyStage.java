@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,7 +25,9 @@ enum HostKeyStage {
     /** The new key exists, and the host presents either key. */
     GENERATED("generated"),
     /** Only the new key is trusted. */
-    REPLACED("replaced");
+    REPLACED("replaced"),
+    /** Only the key that the machine presented after its creation is trusted. See {@link AcceptHostKey}. */
+    ACCEPTED("accepted");
 
     private static final String OUTPUT = "host_key_stage";
     private static final String KEY = "host_key";
@@ -59,7 +62,7 @@ enum HostKeyStage {
             return reported;
         }
         if (!Keys.of(reported).id().equals(Keys.of(stored).id())) {
-            return reported.with(OUTPUT, Value.NOTHING).with(NEXT_KEY, Value.NOTHING);
+            return reset(reported);
         }
         return reported.with(OUTPUT, stored.get(OUTPUT))
                 .with(KEY, stored.get(KEY))
@@ -86,6 +89,16 @@ enum HostKeyStage {
     /** Returns the outputs with the new key as the only trusted one. */
     static Entries replaced(Entries outputs, String key) {
         return REPLACED.trusting(outputs, Values.text(key), Value.NOTHING);
+    }
+
+    /** Returns the outputs with an accepted key as the only trusted one. */
+    static Entries accepted(Entries outputs, String key) {
+        return ACCEPTED.trusting(outputs, Values.text(key), Value.NOTHING);
+    }
+
+    /** Returns the outputs that a driver reported, and clears what the state says about a stage. */
+    static Entries reset(Entries reported) {
+        return reported.overlaidWith(Entries.of(Map.of(OUTPUT, Value.NOTHING, NEXT_KEY, Value.NOTHING)));
     }
 
     private Entries trusting(Entries outputs, Value key, Value nextKey) {

@@ -90,10 +90,16 @@ public final class HostPaths {
 
     private static ResourceState withAccess(ResourceState host, Entries access) {
         Entries before = accessOf(host.spec());
+        Entries outputs = updateOutputs(host.outputs(), before, access);
+        if (BackingVm.of(host.spec()).isPresent()
+                && !access.get("key").equals(before.get("key"))
+                && !access.get("key").equals(host.outputs().get("key"))) {
+            outputs = outputs.with(VmAccess.FORMER_KEY, host.outputs().get("key"));
+        }
         return new ResourceState(
                 host.address(),
                 access.equals(before) ? host.spec() : host.spec().with(ACCESS, access),
-                updateOutputs(host.outputs(), before, access),
+                outputs,
                 host.dependencies(),
                 host.status(),
                 host.pendingSerial());

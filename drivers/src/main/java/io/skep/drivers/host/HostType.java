@@ -1,10 +1,7 @@
 package io.skep.drivers.host;
 
 import io.skep.drivers.Driver;
-import io.skep.drivers.DriverUnavailableException;
-import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
-import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.SimulatedIds;
@@ -37,7 +34,6 @@ import io.skep.plans.local.LocalPaths;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -66,11 +62,6 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     private static final String SIMULATED = "simulated";
     private static final Set<String> PASSWORDS = Set.of("passphrase", "password", "sudo_password");
 
-    /**
-     * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
-     */
-    private static final String RESTARTED_BY = "restarted_by";
-
     /** What this type reads from a {@code host} block. */
     private record Block(Entries driver, Optional<String> name, Optional<Entries> engine) {
         private static final SpecReader<Block> READER = SpecReader.of(Block.class);
@@ -80,16 +71,16 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         }
     }
 
-    private final ChangedAddress changedAddress;
+    private final HostRefresher refresher;
 
     /** Creates a type that replaces a host whenever its address changes. */
     public HostType() {
         this((_, _, _) -> false);
     }
 
-    /** Creates a type that keeps a host whose machine it recognizes at a new address. */
+    /** Creates a type that keeps a host whose machine it recognizes at a new address, or under another driver. */
     public HostType(MachineIdentity identity) {
-        this.changedAddress = new ChangedAddress(identity);
+        this.refresher = new HostRefresher(identity);
     }
 
     /**
@@ -224,39 +215,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public Observed read(ReadContext context, RefreshTarget target) throws InterruptedException {
-        HostSpec spec = HostSpec.of(target.address(), target.spec());
-        HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
-        try {
-            Driver driver = Drivers.named(spec.driver());
-            Site site = Site.of(
-                    context,
-                    spec.driver().equals(VmReference.DRIVER)
-                            ? VmAccess.forRefresh(context, target)
-                            : HostSpec.settingsForRefresh(target));
-            Optional<Found> host = driver.find(site, tag);
-            Optional<String> missingJumpHost =
-                    host.flatMap(Found::endpoint).flatMap(endpoint -> findMissingJumpHost(context, endpoint));
-            if (missingJumpHost.isPresent()) {
-                return target.stored().isPresent()
-                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through "
-                                + missingJumpHost.get() + ", which does not exist")
-                        : new Observed.Absent();
-            }
-            return host.isPresent()
-                    ? changedAddress.follow(
-                            context,
-                            target,
-                            tag,
-                            observePresent(
-                                    site, spec, host.get(), target.stored().isPresent(), target))
-                    : new Observed.Absent(driver.leftovers(site, tag).orElse(""));
-        } catch (ForeignHost e) {
-            return toObserved(e);
-        } catch (DriverUnavailableException e) {
-            return target.stored().isPresent() ? unreachable(spec, e) : new Observed.Absent();
-        } catch (RemoteException e) {
-            return unreachable(spec, e);
-        }
+        return refresher.read(context, target);
     }
 
     @Override
@@ -266,7 +225,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
 
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
-        return BackingVm.revise(ChangedAddress.revise(differences, observed), observed);
+        return BackingVm.revise(ChangedDriver.revise(ChangedAddress.revise(differences, observed), observed), observed);
     }
 
     @Override
@@ -283,7 +242,7 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(BackingVm.of(resource.spec())
-                .filter(vm -> vm.resource().equals(dependency))
+                .filter(vm -> vm.resources().contains(dependency))
                 .isPresent());
     }
 
@@ -292,35 +251,10 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         return CloudIds.planned(change, observed, storedSpec, outputs);
     }
 
-    /** Returns the first host of the topology that the endpoint uses as a jump host but that does not exist, if any. */
-    private static Optional<String> findMissingJumpHost(ReadContext context, Endpoint endpoint) {
-        return endpoint.via().flatMap(jump -> switch (jump) {
-            case Jump.OfTopology(String host) ->
-                context.observed(Address.parse(host)) instanceof Observed.Absent ? Optional.of(host) : Optional.empty();
-            case Jump.Machine(String _, Endpoint jumpEndpoint) -> findMissingJumpHost(context, jumpEndpoint);
-        });
-    }
-
     @Override
     public Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id)
             throws InterruptedException {
-        HostSpec spec = HostSpec.of(target.address(), target.spec());
-        HostTag tag = new HostTag(context.ownership(), target.address(), spec.name());
-        try {
-            Site site = Site.of(
-                    context,
-                    spec.driver().equals(VmReference.DRIVER)
-                            ? VmAccess.forImport(context, target)
-                            : HostSpec.settingsForRefresh(target));
-            return Optional.of(Drivers.named(spec.driver())
-                    .adopt(site, tag, id)
-                    .<Observed>map(host -> observePresent(site, spec, host, true, target))
-                    .orElseGet(Observed.Absent::new));
-        } catch (ForeignHost e) {
-            return Optional.of(toObserved(e));
-        } catch (RemoteException e) {
-            return Optional.of(unreachable(spec, e));
-        }
+        return refresher.readForImport(context, target, id);
     }
 
     @Override
@@ -346,45 +280,6 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         return owned;
     }
 
-    private static Observed unreachable(HostSpec spec, RemoteException e) {
-        return new Observed.Unreachable(
-                "Cannot refresh host " + spec.name() + " (driver " + spec.driver() + "): " + e.getMessage());
-    }
-
-    /**
-     * Builds the observed state of an existing host. A host that is not in the state is reported as not ready, so that
-     * the create step runs again and adds it.
-     */
-    private static Observed.Present observePresent(
-            Site site, HostSpec spec, Found host, boolean inState, RefreshTarget target) {
-        Entries storedOutputs = target.outputs();
-        HostSpec observed =
-                new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
-        // An SSH key that is missing from this machine is not drift of the host. MissingKeyCheck rejects such a plan
-        // instead.
-        boolean ready = host.ready()
-                || (host.endpoint().isPresent()
-                        && new LocalPaths(site.directory())
-                                .missingGeneratedKey(storedOutputs)
-                                .isPresent());
-        Entries values = BackingVm.observe(observed.toEntries(ready && inState), site);
-        if (host.endpoint().isEmpty()) {
-            values = values.with(Observed.STOPPED, Values.bool(true));
-        }
-        Driver driver = Drivers.named(spec.driver());
-        Entries outputs = HostKeyStage.keepTrust(outputsOf(site, spec.name(), host), storedOutputs);
-        if (spec.exposesHostKey()) {
-            outputs = new LocalHostKeys(site.directory(), site.dataDirectory())
-                    .trust(spec.name(), outputs, target.stored().isPresent());
-        }
-        if (HostKeyStage.of(outputs) == HostKeyStage.REPLACED) {
-            values = values.with(HostSpec.HOST_KEY_REPLACED, Values.bool(true));
-        }
-        List<String> restartedBy = driver.restartedBy();
-        return new Observed.Present(
-                restartedBy.isEmpty() ? values : values.with(RESTARTED_BY, Values.texts(restartedBy)), outputs);
-    }
-
     /** Returns the outputs of a host resource: its endpoint, its name and the driver's ID for it. */
     static Entries outputsOf(Site site, String name, Found host) {
         TreeMap<String, Value> outputs = new TreeMap<>();
@@ -396,6 +291,9 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
         });
         outputs.put("name", Values.text(name));
         outputs.put("id", Values.text(host.id()));
+        if (site.settings().get(VmIdentity.RESOURCE_IDS) instanceof Value.Items ids) {
+            outputs.put(VmIdentity.RESOURCE_IDS, ids);
+        }
         host.cloudIds().forEach((kind, id) -> outputs.put(kind.output(), Values.text(id)));
         Optional<String> endpointAddress = host.endpoint().map(Endpoint::address);
         host.privateAddress()
@@ -407,7 +305,9 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         Address address = create.address();
-        List<Step> steps = new ArrayList<>(List.of(createStep(address, create.after())));
+        List<Step> steps = new ArrayList<>();
+        AcceptHostKey.planFor(address, create.after(), context).ifPresent(steps::add);
+        steps.add(createStep(address, create.after()));
         steps.addAll(hostKeySteps(address, create.after()));
         String reason = context.change(address) instanceof Change.Replace ? RunHook.REPLACE : RunHook.CREATE;
         steps.addAll(Hooks.of(context).steps(HookEvent.AFTER_CREATE, address, reason));
@@ -471,6 +371,8 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
+                "AcceptHostKey",
+                AcceptHostKey.class,
                 "CreateHost",
                 CreateHost.class,
                 "DestroyHost",
@@ -483,10 +385,5 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 AwaitSsh.class,
                 "PowerHost",
                 PowerHost.class);
-    }
-
-    /** Drops the message's final period, because the reason is embedded in other sentences. */
-    private static Observed toObserved(ForeignHost e) {
-        return new Observed.Foreign(e.reason().replaceFirst("\\.$", ""));
     }
 }

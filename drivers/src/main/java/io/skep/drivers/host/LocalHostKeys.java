@@ -34,6 +34,26 @@ record LocalHostKeys(Path directory, Path dataDirectory) {
         AtomicFile.write(file, (prefix(outputs) + publicKey + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
+    /**
+     * Records the key that was accepted from a machine. The record outlives the host, so that no second key is accepted from a
+     * machine whose host is removed and declared again.
+     */
+    void saveAccepted(Entries outputs, String publicKey) {
+        save(acceptedName(outputs), outputs, publicKey);
+    }
+
+    Optional<String> accepted(Entries outputs) {
+        try {
+            return savedKey(acceptedName(outputs), outputs);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file(acceptedName(outputs)), e);
+        }
+    }
+
+    private static String acceptedName(Entries outputs) {
+        return "accepted-" + HostOutputs.of(outputs).id().orElseThrow();
+    }
+
     void delete(String name) {
         try {
             Files.deleteIfExists(file(name));

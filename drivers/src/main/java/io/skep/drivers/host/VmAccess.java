@@ -4,27 +4,19 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Site;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.format.Sha256;
-import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.provider.object.ProviderObject;
-import io.skep.plans.provider.protocol.ValueSchema;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValuePrinter;
-import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Completes the settings of a {@code driver "provider"} block with what only the state knows: the {@code id} of the machine, and
@@ -34,7 +26,12 @@ public final class VmAccess {
 
     private static final List<String> LOGIN = List.of("user", "key", "host_key", "host_fingerprint", "known_hosts");
     private static final List<String> SHOWN = List.of("address", "private_address", "port", "user", "host_key");
-    private static final int ID_LENGTH = 16;
+
+    /**
+     * The output with the key file that the state named before this user's topology named another. That may be the same key
+     * elsewhere, or one that only the machine's successor will admit.
+     */
+    static final String FORMER_KEY = "former_key";
 
     private VmAccess() {}
 
@@ -42,30 +39,44 @@ public final class VmAccess {
     static Entries forRefresh(ReadContext context, RefreshTarget target) throws InterruptedException {
         Entries stored = HostSpec.Stored.of(target.spec()).merged();
         Optional<BackingVm> desired = target.desired().flatMap(BackingVm::of);
-        Optional<String> id = HostOutputs.of(target.outputs()).id();
-        Address named = BackingVm.of(stored, Optional.empty()).resource();
-        // A move renames the dependencies in the state, but not the resource in the spec.
-        Stream<Address> dependencies = context.cache().get(RefreshTarget.Lookup.class).stream()
-                .flatMap(lookup -> lookup.dependencies().getOrDefault(target.address(), new TreeSet<>()).stream());
-        Optional<Address> vm = Stream.concat(Stream.of(named), dependencies)
-                .filter(candidate -> idOf(context, candidate)
-                        .filter(found -> id.isEmpty() || id.get().equals(found))
-                        .isPresent())
-                .filter(candidate -> id.isPresent() || candidate.equals(named))
-                .findFirst();
+        boolean known = HostOutputs.of(target.outputs()).id().isPresent();
+        Optional<VmIdentity> vm = VmIdentity.find(context, target, BackingVm.of(stored, Optional.empty()));
         if (vm.isEmpty()) {
             return stored;
         }
         Entries configured = HostSpec.settingsForRefresh(target);
+        Optional<Value> formerKey = formerKeyInUse(context, target);
         // A new address may be one that the VM has already, or one that this plan gives to it or to its successor.
-        boolean keepsStored = !vm.equals(desired.map(BackingVm::resource))
+        boolean keepsStored = !vm.map(VmIdentity::resource).equals(desired.map(BackingVm::resource))
                 || sensitiveSetting(configured).isPresent()
-                || (id.isPresent() && !configured.equals(stored) && ChangedAddress.responds(context, target.address()));
-        Entries settings = keepsStored ? stored : configured;
+                || (known && !configured.equals(stored) && ChangedAddress.responds(context, target.address()));
+        Entries settings = formerKey.map(key -> stored.with("key", key)).orElse(keepsStored ? stored : configured);
         boolean reachable = sensitiveSetting(settings).isEmpty() && hasAddress(settings);
-        return reachable || id.isPresent()
+        return reachable || known
                 ? complete(context, vm.get(), settings, target.outputs()).orElse(stored)
                 : stored;
+    }
+
+    /** Returns the former key if the machine admits it, and not the present one. */
+    private static Optional<Value> formerKeyInUse(ReadContext context, RefreshTarget target)
+            throws InterruptedException {
+        Value former = target.outputs().get(FORMER_KEY);
+        if (former instanceof Value.Nothing) {
+            return Optional.empty();
+        }
+        Value present = HostSpec.Stored.of(target.spec()).access().get("key");
+        return !admits(context, target, present) && admits(context, target, former)
+                ? Optional.of(former)
+                : Optional.empty();
+    }
+
+    private static boolean admits(ReadContext context, RefreshTarget host, Value key) throws InterruptedException {
+        try {
+            context.connectReadOnly(host.address(), host.outputs().with("key", key));
+            return true;
+        } catch (RemoteException _) {
+            return false;
+        }
     }
 
     /** Returns the settings of a host to import. Throws {@link ForeignHost} with the reason if they lead to no machine. */
@@ -74,14 +85,17 @@ public final class VmAccess {
         if (HostOutputs.of(settings).id().isPresent()) {
             return settings;
         }
-        Address vm = BackingVm.of(settings, Optional.empty()).resource();
+        BackingVm vm = BackingVm.of(settings, Optional.empty());
         Optional<String> sensitive = sensitiveSetting(settings);
-        if (idOf(context, vm).isEmpty()) {
-            throw new ForeignHost("its machine, " + vm + ", is not in the state. Import that resource too");
+        Optional<Address> missing = vm.resources().stream()
+                .filter(resource -> VmIdentity.idOf(context, resource).isEmpty())
+                .findFirst();
+        if (missing.isPresent()) {
+            throw new ForeignHost("its machine, " + missing.get() + ", is not in the state. Import that resource too");
         } else if (sensitive.isPresent()) {
             throw new ForeignHost("its " + sensitive.get() + " is sensitive. " + nonsensitiveAdvice());
         } else if (!hasAddress(settings)) {
-            throw new ForeignHost("its address is empty or not known yet. Check that " + vm + " is running");
+            throw new ForeignHost("its address is empty or not known yet. Check that " + vm.resource() + " is running");
         }
         throw new ForeignHost("its machine did not boot with its cloud_init, which is new. Import the host with the"
                 + " user and the keys that it has now, and add cloud_init afterward");
@@ -103,9 +117,11 @@ public final class VmAccess {
         }
         return Site.adopting(
                 context,
-                complete(context, vm.resource(), settings, context.outputs(host))
+                VmIdentity.of(context, vm, context.outputs(host))
+                        .flatMap(identity -> complete(context, identity, settings, context.outputs(host)))
                         .orElseThrow(() -> new UserError(
-                                vm.resource() + " or the cloud_init of " + host + " is not in the state.",
+                                vm.resource() + ", one of its parts or the cloud_init of " + host
+                                        + " is not in the state.",
                                 NextStep.skep("apply"))));
     }
 
@@ -138,13 +154,14 @@ public final class VmAccess {
                 .isPresent();
     }
 
-    private static Optional<Entries> complete(ReadContext context, Address vm, Entries settings, Entries outputs) {
-        Optional<String> id = idOf(context, vm);
+    private static Optional<Entries> complete(ReadContext context, VmIdentity vm, Entries settings, Entries outputs) {
         Optional<Address> cloudInit = BackingVm.of(settings, Optional.empty()).cloudInit();
         Entries completed = settings;
         if (cloudInit.isPresent()) {
             // A machine keeps the login of its first boot, even if its cloud_init has changed since.
-            Entries login = id.equals(HostOutputs.of(outputs).id()) ? outputs : context.outputs(cloudInit.get());
+            Entries login = HostOutputs.of(outputs).id().equals(Optional.of(vm.id()))
+                    ? outputs
+                    : context.outputs(cloudInit.get());
             if (login.entries().isEmpty()) {
                 return Optional.empty();
             }
@@ -152,21 +169,6 @@ public final class VmAccess {
                 completed = completed.with(name, login.get(name));
             }
         }
-        Entries found = completed.with(BackingVm.FOUND_AT, Values.text(vm.toString()));
-        return id.map(text -> found.with("id", Values.text(text)));
-    }
-
-    /** The VM's own ID will not do: it may be sensitive, an update may change it, and its successor may have the same. */
-    private static Optional<String> idOf(ReadContext context, Address vm) {
-        Entries outputs = context.outputs(vm);
-        if (!Kinds.isProviderResource(vm.kind()) || !Deciding.hasObject(outputs)) {
-            return Optional.empty();
-        }
-        Value identity = ProviderObject.creationOf(outputs)
-                .<Value>map(Values::text)
-                .orElseGet(() -> ValueSchema.part(
-                        ProviderObject.in(outputs).orElseThrow().value(), "id"));
-        return Optional.of(Sha256.hex(context.ownership().lineage() + vm.kind() + ValuePrinter.print(identity))
-                .substring(0, ID_LENGTH));
+        return Optional.of(vm.addTo(completed, outputs));
     }
 }

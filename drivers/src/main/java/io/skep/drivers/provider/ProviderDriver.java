@@ -1,5 +1,6 @@
 package io.skep.drivers.provider;
 
+import static io.skep.drivers.support.DriverSchemas.BOOL;
 import static io.skep.drivers.support.DriverSchemas.STRINGS;
 import static io.skep.drivers.support.DriverSchemas.TEXT;
 import static io.skep.drivers.support.DriverSchemas.isSet;
@@ -32,6 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reaches a machine that a provider's resource creates and destroys. The driver itself changes nothing, and reads only its
@@ -46,6 +50,10 @@ public final class ProviderDriver implements Driver {
                                     new Type.Anything(),
                                     "The provider's resource that is the machine, such as proxmox_virtual_environment_vm.web[0].")
                             .replacing(),
+                    optional(
+                            VmReference.PARTS,
+                            new Type.Anything(),
+                            "A list of further resources that make up the machine, such as its boot disk. The host is replaced and restarted with each."),
                     required("address", TEXT, "The name or IP address at which skep connects."),
                     optional(
                             "private_address",
@@ -56,9 +64,13 @@ public final class ProviderDriver implements Driver {
                             new Type.Reference(Kinds.CLOUD_INIT),
                             "The cloud_init that the machine boots with, which sets the user and the keys."),
                     optional(
+                            "accept_new_host_key",
+                            BOOL,
+                            "Whether skep trusts the host key that a VM first presents after skep has created it. Default: false."),
+                    optional(
                             "live_attributes",
                             STRINGS,
-                            "The resource's attributes that change without a restart. Any other update drains the node first.")),
+                            "The attributes of the resource or its parts that change without a restart. Any other update drains the node first.")),
             List.of());
 
     private static final List<String> SET_BY_CLOUD_INIT =
@@ -66,7 +78,9 @@ public final class ProviderDriver implements Driver {
 
     private record Settings(
             Value resource,
+            Value parts,
             Value cloudInit,
+            Value acceptNewHostKey,
             List<String> liveAttributes,
             Optional<String> id,
             String address,
@@ -98,7 +112,11 @@ public final class ProviderDriver implements Driver {
             problems.add(
                     "resource must refer to one instance of a resource block, such as TYPE.NAME or TYPE.NAME[count.index], without quotes or an attribute.");
         } else {
-            Set<String> attributes = ((Entries) given.resource()).entries().keySet();
+            Set<String> attributes = Stream.concat(
+                            Stream.of(given.resource()), VmReference.items(given.parts()).stream())
+                    .filter(Entries.class::isInstance)
+                    .flatMap(resource -> ((Entries) resource).entries().keySet().stream())
+                    .collect(Collectors.toCollection(TreeSet::new));
             for (String path : given.liveAttributes()) {
                 String name = path.split("[.\\[]", 2)[0];
                 if (!attributes.contains(name)) {
@@ -110,6 +128,18 @@ public final class ProviderDriver implements Driver {
                 }
             }
         }
+        if (isSet(settings, VmReference.PARTS)
+                && (!(given.parts() instanceof Value.Items)
+                        || VmReference.allReferencedBy(given.parts()).size()
+                                < VmReference.items(given.parts()).size())) {
+            problems.add(
+                    "parts must be a list of instances of resource blocks, such as [TYPE.NAME[count.index]], without quotes or attributes.");
+        }
+        if (OpaqueValues.isUnknown(given.acceptNewHostKey())) {
+            problems.add("accept_new_host_key cannot depend on a resource.");
+        } else if (given.acceptNewHostKey().equals(Values.bool(true)) && isSet(settings, "cloud_init")) {
+            problems.add("accept_new_host_key cannot be set together with cloud_init, which supplies the host key.");
+        }
         if (OpaqueValues.isUnknown(given.cloudInit())) {
             problems.add("cloud_init must refer to a cloud_init block, not to one of its outputs.");
         }
@@ -120,13 +150,17 @@ public final class ProviderDriver implements Driver {
         return problems;
     }
 
-    /** Replaces the reference with the resource's address. An invalid one has been reported, and no plan is made of it. */
+    /** Replaces each reference with the resource's address. An invalid one has been reported, and no plan is made of it. */
     @Override
     public Entries completed(Entries settings, Beside beside) {
-        return settings.with(
-                VmReference.RESOURCE,
-                Values.text(
-                        VmReference.referencedBy(Settings.READER.read(settings).resource())
+        Settings given = Settings.READER.read(settings);
+        List<String> parts = VmReference.allReferencedBy(given.parts()).stream()
+                .map(Address::toString)
+                .toList();
+        return settings.with(VmReference.PARTS, parts.isEmpty() ? Value.NOTHING : Values.texts(parts))
+                .with(
+                        VmReference.RESOURCE,
+                        Values.text(VmReference.referencedBy(given.resource())
                                 .orElse(Address.of(Kinds.RESOURCE, "invalid"))
                                 .toString()));
     }

@@ -1,6 +1,7 @@
 package io.skep.drivers.rules;
 
 import io.skep.drivers.host.BackingVm;
+import io.skep.drivers.host.ChangedDriver;
 import io.skep.drivers.host.HostSpec;
 import io.skep.drivers.host.VmAccess;
 import io.skep.plans.core.model.Change;
@@ -27,12 +28,11 @@ public final class DeclaredVms implements PlanCheck {
         for (Address host : context.desiredAddresses(Kinds.HOST)) {
             Entries spec = context.spec(host).orElse(Entries.NONE);
             BackingVm.of(spec).ifPresent(vm -> {
-                Address other = hostsByVm.putIfAbsent(vm.resource(), host);
-                if (other != null) {
-                    errors.add(Diagnostic.error(
-                                    "Duplicate host resource",
-                                    other + " and " + context.describe(host) + " both name " + vm.resource() + ".")
-                            .withHint("Give each host a VM of its own, as in resource = TYPE.NAME[count.index]."));
+                for (Address resource : vm.resources()) {
+                    Address other = hostsByVm.putIfAbsent(resource, host);
+                    if (other != null) {
+                        errors.add(duplicate(context, other, host, resource));
+                    }
                 }
                 VmAccess.checkSensitive(
                                 context.describe(host), HostSpec.Stored.of(spec).access())
@@ -50,23 +50,45 @@ public final class DeclaredVms implements PlanCheck {
         return errors;
     }
 
+    private static Diagnostic duplicate(PlanContext context, Address first, Address second, Address resource) {
+        return first.equals(second)
+                ? Diagnostic.error(
+                                "Duplicate host resource", context.describe(second) + " names " + resource + " twice.")
+                        .withHint("Remove it from parts.")
+                : Diagnostic.error(
+                                "Duplicate host resource",
+                                first + " and " + context.describe(second) + " both name " + resource + ".")
+                        .withHint("Give each host a VM of its own, as in resource = TYPE.NAME[count.index].");
+    }
+
     private static Optional<Diagnostic> checkReplacement(PlanContext context, Address host, BackingVm vm) {
-        if (context.lifecycle(vm.resource()).createBeforeDestroy()) {
-            return Optional.of(Diagnostic.error(
-                            "Cannot create a host's VM before destroy",
-                            context.describe(vm.resource()) + " is the machine of " + host
-                                    + ", so it must be drained and destroyed before its successor is created. It sets"
-                                    + " create_before_destroy, or inherits that from a resource that refers to it.")
-                    .withHint(
-                            "Remove create_before_destroy from the VM. Let a resource that needs it refer to the host instead, as in "
-                                    + host + ".address."));
+        for (Address resource : vm.resources()) {
+            if (context.lifecycle(resource).createBeforeDestroy()) {
+                return Optional.of(Diagnostic.error(
+                                "Cannot create a host's VM before destroy",
+                                context.describe(resource) + " is the machine of " + host
+                                        + ", so it must be drained and destroyed before its successor is created. It sets"
+                                        + " create_before_destroy, or inherits that from a resource that refers to it.")
+                        .withHint(
+                                "Remove create_before_destroy from the VM. Let a resource that needs it refer to the host instead, as in "
+                                        + host + ".address."));
+            }
         }
-        boolean keepsVm = context.change(host) instanceof Change.Replace replace
-                && BackingVm.of(replace.before())
-                        .filter(before -> before.resource().equals(vm.resource()))
-                        .isPresent()
-                && !vm.isDestroyed(context);
-        return keepsVm
+        if (!(context.change(host) instanceof Change.Replace replace)) {
+            return Optional.empty();
+        }
+        boolean keepsKnownResources = BackingVm.of(replace.before())
+                .filter(before -> before.resource().equals(vm.resource()) && !before.isDestroyed(context))
+                .isPresent();
+        // After a kill, nothing in the state would say that the machine is gone.
+        if (vm.isDestroyed(context) && (keepsKnownResources || ChangedDriver.keepsMachine(replace.before()))) {
+            return Optional.of(Diagnostic.error(
+                            "Cannot replace a machine that is new to its host",
+                            "This plan gives " + context.describe(host)
+                                    + " a new driver or new parts, and also replaces the resources that they name.")
+                    .withHint("Apply the change to the driver block first, and then the one that replaces the VM."));
+        }
+        return keepsKnownResources || ChangedDriver.keepsMachine(replace.before())
                 ? Optional.of(Diagnostic.error(
                                 "Cannot replace a host without its VM",
                                 "This plan replaces " + context.describe(host) + ", but not its machine, "

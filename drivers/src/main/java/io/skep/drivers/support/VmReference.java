@@ -16,7 +16,22 @@ public final class VmReference {
     /** The setting that names the resource. */
     public static final String RESOURCE = "resource";
 
+    /** The setting that lists the machine's other resources. */
+    public static final String PARTS = "parts";
+
     private VmReference() {}
+
+    /** Returns the elements of a list, and none for any other value. */
+    public static List<Value> items(Value list) {
+        return list instanceof Value.Items(var items) ? items : List.of();
+    }
+
+    /** Returns the resources that the valid references in a list evaluate to. */
+    public static List<Address> allReferencedBy(Value references) {
+        return items(references).stream()
+                .flatMap(reference -> referencedBy(reference).stream())
+                .toList();
+    }
 
     /** Returns the resource that a reference evaluates to: an object of that one resource's unknown attributes. */
     public static Optional<Address> referencedBy(Value reference) {

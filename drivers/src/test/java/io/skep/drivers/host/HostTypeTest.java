@@ -391,7 +391,13 @@ class HostTypeTest {
                 .containsExactly("driver", "name", "settings");
         assertThat(type.stepClasses())
                 .containsOnlyKeys(
-                        "ActivateHostKey", "GenerateHostKey", "CreateHost", "DestroyHost", "PowerHost", "ReachHost");
+                        "AcceptHostKey",
+                        "ActivateHostKey",
+                        "GenerateHostKey",
+                        "CreateHost",
+                        "DestroyHost",
+                        "PowerHost",
+                        "ReachHost");
     }
 
     private static Driver failingDriver(RemoteException failure) {

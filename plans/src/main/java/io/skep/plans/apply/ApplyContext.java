@@ -29,6 +29,11 @@ public interface ApplyContext extends ReadContext {
     /** Announces that a host was just created or started, so that the next {@link #connect} allows for a slow boot. */
     default void expectBoot(Address host) {}
 
+    /** Returns the key that a new machine presents at the endpoint in these outputs. See {@link Hosts#learnHostKey}. */
+    default String learnHostKey(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        throw new RemoteException("cannot learn the host key of " + host + " outside an apply", false);
+    }
+
     /** Returns the entries with every deferred value resolved and every sensitive value revealed. */
     Entries resolve(Entries entries);
 

@@ -36,6 +36,15 @@ public interface Hosts {
     /** Makes {@link #connect} wait longer than usual for a host that was just created or started. */
     default void expectBoot(Address host) {}
 
+    /**
+     * Logs in to a new machine without verifying its host key, waiting as long as for one that boots, and returns that key as a
+     * line such as {@code ssh-ed25519 AAAA...}. Jump hosts are verified. Nothing is run, and the connection is not kept.
+     */
+    default String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        throw new RemoteException("accept_new_host_key does not work for " + host + " in this kind of run", false);
+    }
+
     /** The former name of {@link #connectReadOnly}. */
     default Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return connectReadOnly(host, outputs);

@@ -80,6 +80,20 @@ public final class SshConnections implements AutoCloseable {
         return cached.connection;
     }
 
+    /**
+     * Logs in to a new machine whatever its host key, and returns that key. The connection is closed at once, so every command runs
+     * on one that is verified.
+     */
+    public String learnHostKey(String host, Endpoint endpoint, Duration timeout, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        try {
+            return SshConnector.learnHostKey(
+                    new JumpTunnel(host, endpoint, this::poolFor), algorithms(endpoint), userKeys, timeout, onWait);
+        } catch (RemoteException failure) {
+            throw asNonRetryable(failure);
+        }
+    }
+
     /** Opens an SFTP session on the host's shared connection. The caller must close it. */
     public HostFiles files(String host, Endpoint endpoint, Duration timeout)
             throws RemoteException, InterruptedException {

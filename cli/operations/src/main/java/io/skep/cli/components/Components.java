@@ -12,6 +12,8 @@ import io.skep.drivers.rules.DataPathPortWarning;
 import io.skep.drivers.rules.DeclaredJumpHosts;
 import io.skep.drivers.rules.DeclaredVms;
 import io.skep.drivers.rules.DistinctHosts;
+import io.skep.drivers.rules.ImpliedHostImports;
+import io.skep.drivers.rules.SuccessorHostKeys;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.Backends;
@@ -119,6 +121,7 @@ public record Components(
         rules.add(new VmsAroundDrains());
         rules.add(new DistinctHosts());
         rules.add(new DeclaredVms());
+        rules.add(new SuccessorHostKeys());
         rules.add(new DeclaredJumpHosts());
         rules.add(new DataPathPortWarning());
         rules.addAll(ProvisionTypes.rules());
@@ -170,7 +173,8 @@ public record Components(
      * Returns a copy of the topology with the implied resources and default values that depend on more than one block.
      */
     public Topology withDerivedConfiguration(Topology declared, Diagnostics diagnostics) {
-        Topology topology = HostSettings.expand(DeclaredVolumes.complete(declared, diagnostics), diagnostics);
+        Topology topology = HostSettings.expand(
+                DeclaredVolumes.complete(ImpliedHostImports.add(declared), diagnostics), diagnostics);
         SortedMap<Address, Resource> resources =
                 SwarmTypes.withDefaults(ProvisionTypes.withImpliedResources(topology.resources()));
         return topology.with(

@@ -1,16 +1,19 @@
 package io.skep.cli.components;
 
 import io.skep.drivers.host.BackingVm;
+import io.skep.drivers.host.ChangedDriver;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.node.drain.DrainForUpgrade;
 import io.skep.swarm.node.membership.RemoveNode;
 import java.util.ArrayDeque;
@@ -46,7 +49,7 @@ final class VmsAroundDrains implements OrderRule {
         private final PlanContext context;
         private final List<Diagnostic> diagnostics = new ArrayList<>();
 
-        /** The hosts that exist and have a node, by their VMs. */
+        /** The hosts that exist and have a node, by their VMs and the parts of those. */
         private final SortedMap<Address, Address> hosts = new TreeMap<>();
 
         /** For each resource that is destroyed and then created, the hosts that are down in between. */
@@ -63,27 +66,30 @@ final class VmsAroundDrains implements OrderRule {
         List<Diagnostic> apply() {
             List<BackingVm> vms = new ArrayList<>();
             for (Address host : context.addresses(Kinds.HOST)) {
-                if (context.isStored(host.node()) && !(context.observed(host.node()) instanceof Observed.Absent)) {
+                if (hasNode(host)) {
                     presentVm(host).ifPresent(vm -> {
-                        hosts.put(vm.resource(), host);
+                        vm.resources().forEach(resource -> hosts.put(resource, host));
                         vms.add(vm);
                     });
                 }
             }
-            List<Address> unmonitored = new ArrayList<>();
+            List<BackingVm> unmonitored = new ArrayList<>();
             for (BackingVm vm : vms) {
-                boolean restarts = vm.restart(context.change(vm.resource())).isPresent();
+                boolean restarts = vm.resources().stream()
+                        .anyMatch(
+                                resource -> vm.restart(context.change(resource)).isPresent());
                 boolean interrupted = restarts || vm.isDestroyed(context);
-                if (interrupted && !orderAroundDrain(vm.resource()) && restarts) {
-                    unmonitored.add(vm.resource());
+                if (interrupted && !orderAroundDrain(vm) && restarts) {
+                    unmonitored.add(vm);
                 }
-                noteChangedDependencies(vm.resource(), interrupted);
+                vm.resources().forEach(resource -> noteChangedDependencies(resource, interrupted));
             }
             // Nothing can drain a node that does not respond, but such nodes may still be serving.
             for (int index = 1; index < unmonitored.size(); index++) {
-                Address previous = unmonitored.get(index - 1);
-                for (Address resource : List.of(previous, hostOf(previous))) {
-                    orderAfter(graph.steps(unmonitored.get(index)).getFirst(), resource);
+                BackingVm previous = unmonitored.get(index - 1);
+                for (Node first : firstSteps(unmonitored.get(index))) {
+                    previous.resources().forEach(resource -> orderAfter(first, resource));
+                    orderAfter(first, hostOf(previous.resource()));
                 }
             }
             downFor.forEach(this::rejectIfShared);
@@ -91,14 +97,29 @@ final class VmsAroundDrains implements OrderRule {
             return diagnostics;
         }
 
-        /** Returns the VM that the host runs on now, with the live attributes that the topology gives it. */
+        private boolean hasNode(Address host) {
+            Observed node = context.observed(host.node());
+            return node instanceof Observed.Present
+                    || (context.isStored(host.node()) && !(node instanceof Observed.Absent));
+        }
+
+        /** Returns the VM that the host runs on now, with the live attributes and any further parts that the topology gives it. */
         private Optional<BackingVm> presentVm(Address host) {
             Optional<BackingVm> desired = context.spec(host).flatMap(BackingVm::of);
-            Optional<BackingVm> observed = context.observed(host) instanceof Observed.Present present
-                    ? BackingVm.of(present.values())
-                    : desired;
-            return observed.map(vm -> desired.filter(other -> other.resource().equals(vm.resource()))
-                    .orElse(vm));
+            if (!(context.observed(host) instanceof Observed.Present(Entries values, Entries _))) {
+                return desired;
+            }
+            return BackingVm.of(values)
+                    .map(vm -> desired.filter(other -> other.resource().equals(vm.resource()))
+                            .map(other -> other.withPartsOf(vm))
+                            .orElse(vm))
+                    .or(() -> desired.filter(_ -> ChangedDriver.keepsMachine(values)));
+        }
+
+        private List<Node> firstSteps(BackingVm vm) {
+            return vm.resources().stream()
+                    .flatMap(resource -> graph.steps(resource).stream().limit(1))
+                    .toList();
         }
 
         private Address hostOf(Address vm) {
@@ -106,26 +127,33 @@ final class VmsAroundDrains implements OrderRule {
         }
 
         /** Returns whether the plan drains the node. */
-        private boolean orderAroundDrain(Address vm) {
-            Address node = hostOf(vm).node();
-            List<Node> nodeSteps = graph.steps(node);
-            Optional<Node> drained = nodeSteps.stream()
+        private boolean orderAroundDrain(BackingVm vm) {
+            Address host = hostOf(vm.resource());
+            Optional<Node> drained = graph.steps(host.node()).stream()
                     .filter(step -> step.step() instanceof DrainForUpgrade || step.step() instanceof RemoveNode)
                     .findFirst();
-            if (drained.isEmpty()) {
-                rejectUndrained(vm, node);
+            if (drained.isEmpty() || !context.isStored(host)) {
+                rejectUndrained(vm, host);
                 return false;
             }
-            graph.orderAllAfter(List.of(graph.steps(vm).getFirst()), drained.get());
-            if (context.change(vm) instanceof Change.Delete) {
-                return true;
-            }
+            graph.orderAllAfter(firstSteps(vm), drained.get());
+            vm.resources().stream()
+                    .filter(resource -> !graph.steps(resource).isEmpty())
+                    .filter(resource -> !(context.change(resource) instanceof Change.Delete))
+                    .forEach(resource -> orderDependencies(resource, drained.get()));
+            return true;
+        }
+
+        private void orderDependencies(Address vm, Node drained) {
             List<Address> awaited = new ArrayList<>();
             for (Address dependency : dependencies(vm, this::isChangedOrPassive)) {
+                if (hostOf(vm).equals(hosts.get(dependency))) {
+                    continue;
+                }
                 boolean isMachine = dependency.is(Kinds.HOST) || hosts.containsKey(dependency);
                 // Only a replacement forces this VM to go before another machine that it depends on.
                 if (isDestroyedFirst(dependency) && (!isMachine || context.change(vm) instanceof Change.Replace)) {
-                    graph.orderAllAfter(List.of(graph.steps(dependency).getFirst()), drained.get());
+                    graph.orderAllAfter(List.of(graph.steps(dependency).getFirst()), drained);
                     downFor.computeIfAbsent(dependency, _ -> new TreeSet<>()).add(hostOf(vm));
                 } else if (!(context.change(dependency) instanceof Change.Delete)) {
                     awaited.add(dependency);
@@ -135,21 +163,47 @@ final class VmsAroundDrains implements OrderRule {
                 }
             }
             // A node stays in service until its VM has what it needs, so a failed image download costs no capacity.
-            awaited.forEach(dependency -> orderAfter(nodeSteps.getFirst(), dependency));
-            return true;
+            Node first = graph.steps(hostOf(vm).node()).getFirst();
+            awaited.forEach(dependency -> orderAfter(first, dependency));
         }
 
-        private void rejectUndrained(Address vm, Address node) {
-            if (context.observed(node) instanceof Observed.Present
-                    && !(context.change(hostOf(vm)) instanceof Change.Create)) {
+        private void rejectUndrained(BackingVm vm, Address host) {
+            Address node = host.node();
+            if (!(context.observed(node) instanceof Observed.Present)) {
+                return;
+            }
+            String effect = "This plan " + (vm.isDestroyed(context) ? "destroys " : "may restart ")
+                    + Wording.list(
+                            firstSteps(vm).stream()
+                                    .map(first -> first.step().address())
+                                    .toList(),
+                            MAX_LISTED);
+            if (!context.isStored(host) && context.observed(host) instanceof Observed.Present) {
                 diagnostics.add(Diagnostic.error(
                                 "Node would not be drained",
-                                "This plan "
-                                        + (context.change(vm) instanceof Change.Update ? "may restart " : "destroys ")
-                                        + vm + ", but it leaves out the steps that drain " + node + " first.")
-                        .withHint("Include " + node
-                                + " in the plan, and plan without -refresh=false. If the update needs no"
-                                + " restart, list its attributes in the host's live_attributes."));
+                                effect + ", but cannot drain " + node + " first, because " + host
+                                        + " is not in the state.")
+                        .withHint("Import the host first, or add an import block for it.")
+                        .with(NextStep.skep(
+                                "import", host.toString(), vm.resource().toString())));
+            } else if (!(context.change(host) instanceof Change.Create)) {
+                boolean stillNamed = context.spec(host)
+                        .map(spec -> BackingVm.of(spec)
+                                .filter(desired -> desired.resources().containsAll(vm.resources()))
+                                .isPresent())
+                        .orElse(true);
+                diagnostics.add(
+                        Diagnostic.error(
+                                        "Node would not be drained",
+                                        effect + ", but it leaves out the steps that drain " + node + " first.")
+                                .withHint(
+                                        stillNamed
+                                                ? "Include " + node
+                                                        + " in the plan, and plan without -refresh=false. If the update needs no"
+                                                        + " restart, list its attributes in the host's live_attributes."
+                                                : "The driver block of " + host
+                                                        + " no longer names it. Apply that change first."
+                                                        + " To keep a resource without its block, add a removed block with destroy = false."));
             }
         }
 

@@ -55,15 +55,27 @@ public final class SshHostConnections implements HostConnections {
         booting.add(host);
     }
 
+    @Override
+    public String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        return connections.learnHostKey(nameOf(host, outputs), endpointOf(host, outputs), BOOT_TIMEOUT, onWait);
+    }
+
     Duration timeoutFor(Address host) {
         return booting.contains(host) ? BOOT_TIMEOUT : TIMEOUT;
     }
 
     private Connection connect(Address host, Entries outputs, Duration timeout, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
-        Endpoint endpoint = Endpoint.fromOutputs(outputs)
-                .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
-        return connections.connect(HostOutputs.of(outputs).name().orElse(host.name()), endpoint, timeout, onWait);
+        return connections.connect(nameOf(host, outputs), endpointOf(host, outputs), timeout, onWait);
+    }
+
+    private static String nameOf(Address host, Entries outputs) {
+        return HostOutputs.of(outputs).name().orElse(host.name());
+    }
+
+    private static Endpoint endpointOf(Address host, Entries outputs) throws RemoteException {
+        return Endpoint.fromOutputs(outputs).orElseThrow(() -> new RemoteException(host + " has no address yet", true));
     }
 
     @Override

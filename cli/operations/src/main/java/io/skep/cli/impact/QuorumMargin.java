@@ -101,7 +101,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         return index.wasUnreachable(node)
                 || index.wasUnreachable(node.host())
                 || (index.wasUnreachable(node.engine()) && !isStopped(index, node.host()))
-                || index.change(node.host()) instanceof Change.Create
+                || (index.change(node.host()) instanceof Change.Create create && !create.resumed())
                 || !ObservedNode.of(index.before(node)).isWorking();
     }
 

@@ -127,6 +127,12 @@ public final class RoutingConnections implements HostConnections {
         return delegate().connect(host, outputs, onWait);
     }
 
+    @Override
+    public String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        return delegate().learnHostKey(host, outputs, onWait);
+    }
+
     /** Only remembers the host, because a simulated one must not load the SSH library. */
     @Override
     public void expectBoot(Address host) {

@@ -9,9 +9,11 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,15 +68,22 @@ abstract class ProviderVmsFixture {
     final FakePace clock = new FakePace();
     final List<String> changes = new ArrayList<>();
     SimulatedWorld world;
+    VmLogins logins;
     String failing = "";
+    private final Map<Path, byte[]> filesAtFailure = new HashMap<>();
 
     @BeforeEach
     void createSwarm() throws IOException {
         world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        logins = new VmLogins(world);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
+        editFirstTopology();
         apply();
         changes.clear();
     }
+
+    /** Lets a subclass edit the topology before the swarm is created. */
+    void editFirstTopology() throws IOException {}
 
     @AfterEach
     void close() {
@@ -103,7 +112,9 @@ abstract class ProviderVmsFixture {
     }
 
     RunResult run(String... args) {
-        return run(Components.withFleet(world).with(new VmProvider(world, this::record)), args);
+        Components real = Components.real();
+        Components components = new Components(real.resourceTypes(), real.blocks(), real.rules(), (_, _) -> logins);
+        return run(components.with(new VmProvider(world, this::record)), args);
     }
 
     RunResult run(Components components, String... args) {
@@ -112,9 +123,63 @@ abstract class ProviderVmsFixture {
 
     private synchronized void record(String change) {
         if (change.equals(failing)) {
+            copyDataFiles();
             throw new UserError("The hypervisor is busy.");
         }
         changes.add(change + " without " + away());
+    }
+
+    /** Applies the topology until the provider fails to make a change. */
+    void applyUntilFailureOf(String change) {
+        failing = change;
+        filesAtFailure.clear();
+        RunResult result = run("apply", "-auto-approve", "-parallelism=1");
+        assertThat(result.out() + result.err()).as(change).contains("The hypervisor is busy");
+        failing = "";
+    }
+
+    /** Applies the topology, and leaves the files as they would be after a kill just before the provider makes a change. */
+    void applyUntilKilledAt(String change) throws IOException {
+        applyUntilFailureOf(change);
+        for (Path file : dataFiles()) {
+            Files.delete(file);
+        }
+        for (Map.Entry<Path, byte[]> file : filesAtFailure.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
+    }
+
+    private void copyDataFiles() {
+        try {
+            for (Path file : dataFiles()) {
+                filesAtFailure.put(file, Files.readAllBytes(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Locks are left out, because the test's process stays alive. */
+    List<Path> dataFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> !file.getFileName().toString().matches("\\.?(lock|beat|free|gate)-.*"))
+                    .toList();
+        }
+    }
+
+    /** Removes the resources whose addresses match from the state. */
+    void forget(String pattern) {
+        for (String address : List.of(succeed("state", "list").strip().split(" "))) {
+            if (address.matches(pattern)) {
+                succeed("state", "rm", address);
+            }
+        }
+    }
+
+    /** Checks that there were so many changes, each while only the node that it is named after was away. */
+    void assertEachInItsTurn(int count) {
+        assertThat(changes).hasSize(count).allMatch(change -> change.matches("\\w+ (\\w+)\\S* without \\[\\1]"));
     }
 
     /** Returns the machines of the first topology that are not active nodes. */

@@ -27,10 +27,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose {@code fake_image} is nothing. A new image
+ * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose {@code fake_image} and {@code fake_record} are nothing. A new image
  * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID.
  *
- * @param beforeChange is told of each change to a VM, such as {@code update alpha}, before it is made
+ * @param beforeChange is told of each change to a VM or a record, such as {@code update alpha}, before it is made
  */
 record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
         implements Providers, ProviderSchema, ProviderClient {
@@ -39,6 +39,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     private static final ValueSchema COMPUTED = ValueSchema.of(Shape.STRING).with(Trait.COMPUTED);
     private static final Map<String, ValueSchema> TYPES = Map.of(
             "fake_image", ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED)),
+            "fake_record", ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED)),
             "fake_vm",
                     ValueSchema.object(Map.of(
                             "name",
@@ -127,7 +128,8 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     @Override
     public Reply importObject(TypeSchema type, String id) {
-        throw new UnsupportedOperationException("this provider imports nothing");
+        return Reply.of(Values.textEntries(Map.of("id", id, "name", id, "image", "one", "memory", "1", "note", "a"))
+                .overlaidWith(Entries.of(Map.of("user_data", Value.NOTHING))));
     }
 
     @Override
@@ -146,18 +148,18 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     public Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
             throws RemoteException, InterruptedException {
         if (!(planned.value() instanceof Entries object)) {
+            announce(type, "destroy " + nameOf(prior));
             if (isVm(type)) {
-                beforeChange.accept("destroy " + nameOf(prior));
                 world.machines().remove(machine(nameOf(prior)).orElseThrow().tag());
             }
             return Reply.of(Value.NOTHING);
         }
         String name = nameOf(object);
         Entries applied = object.with("id", Values.text(name));
+        announce(type, (prior instanceof Entries ? "update " : "create ") + name);
         if (!isVm(type)) {
             return Reply.of(applied);
         }
-        beforeChange.accept((prior instanceof Entries ? "update " : "create ") + name);
         HostTag tag = new HostTag(new Ownership("elsewhere", "none"), Address.of("host", name), name);
         return Reply.of(describe(applied, world.machines().create(tag, "debian-12", "", Duration.ZERO, "")));
     }
@@ -165,6 +167,12 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     @Override
     public boolean isResponsive() {
         return true;
+    }
+
+    private void announce(TypeSchema type, String change) {
+        if (!type.name().equals("fake_image")) {
+            beforeChange.accept(change);
+        }
     }
 
     private Optional<SimulatedMachine> machine(String name) {

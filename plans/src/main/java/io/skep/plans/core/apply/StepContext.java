@@ -39,6 +39,13 @@ record StepContext(RefreshView view, Redactor revealed, String plannedStepId, St
     }
 
     @Override
+    public String learnHostKey(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return view.context()
+                .hosts()
+                .learnHostKey(host, view.connectionOutputs(host, outputs, deferredValues()), this::progress);
+    }
+
+    @Override
     public Entries resolve(Entries entries) {
         return deferredValues().reveal(entries);
     }

@@ -115,16 +115,13 @@ public record Directives(
 
     /** Returns a copy in which the given import is the only one. */
     public Directives withOnlyImport(Address address, Import onlyImport) {
+        return withImports(new TreeMap<>(Map.of(address, onlyImport)));
+    }
+
+    /** Returns a copy with other imports. */
+    public Directives withImports(SortedMap<Address, Import> others) {
         return new Directives(
-                lifecycles,
-                moves,
-                removals,
-                new TreeMap<>(Map.of(address, onlyImport)),
-                checks,
-                outputPreconditions,
-                blocks,
-                generators,
-                provisioners);
+                lifecycles, moves, removals, others, checks, outputPreconditions, blocks, generators, provisioners);
     }
 
     /** Returns a copy with other lifecycles. */

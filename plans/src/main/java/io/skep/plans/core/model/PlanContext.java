@@ -43,7 +43,7 @@ public interface PlanContext {
         return Collections.emptySortedSet();
     }
 
-    /** Returns what a resource depended on when it was last applied. */
+    /** Returns what a resource depended on when it was last applied. For one that the plan imports, the topology tells. */
     default SortedSet<Address> storedDependencies(Address address) {
         return Collections.emptySortedSet();
     }
@@ -80,7 +80,7 @@ public interface PlanContext {
         return List.of();
     }
 
-    /** Returns whether the state has a resource, even one that no longer exists. */
+    /** Returns whether the state has a resource, even one that no longer exists, or gets it by an import before the first step. */
     default boolean isStored(Address address) {
         return false;
     }

@@ -2,6 +2,7 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.diff.PriorDependencies;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
@@ -33,6 +34,7 @@ final class DefaultPlanContext implements PlanContext {
     private final SortedSet<Address> addresses;
     private final List<Record> surveys;
     private final Decisions decisions;
+    private final PriorDependencies priorDependencies;
     private final RefreshCache facts = new RefreshCache();
     /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
@@ -44,6 +46,7 @@ final class DefaultPlanContext implements PlanContext {
             List<Record> surveys,
             Decisions decisions) {
         this.decisions = decisions;
+        this.priorDependencies = new PriorDependencies(inputs);
         this.surveys = surveys;
         this.inputs = inputs;
         this.specs = specs;
@@ -98,7 +101,7 @@ final class DefaultPlanContext implements PlanContext {
 
     @Override
     public SortedSet<Address> storedDependencies(Address address) {
-        return inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet());
+        return priorDependencies.of(address);
     }
 
     @Override
@@ -113,7 +116,7 @@ final class DefaultPlanContext implements PlanContext {
 
     @Override
     public boolean isStored(Address address) {
-        return inputs.stored(address).isPresent();
+        return inputs.stored(address).isPresent() || inputs.importId(address).isPresent();
     }
 
     @Override

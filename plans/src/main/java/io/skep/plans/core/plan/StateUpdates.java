@@ -11,6 +11,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                 boolean settled = changes.get(address) instanceof Change.NoOp;
                 entries.add(new JournalEntry.Settled(new ResourceState(
                         address,
-                        resource.spec(),
+                        importedSpec(resource),
                         inputs.outputs(address),
                         resource.dependencies(),
                         settled ? ResourceStatus.SETTLED : ResourceStatus.CHANGING,
@@ -42,6 +43,15 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
             }
         });
         return entries;
+    }
+
+    /** A host is reached by its stored spec, so that cannot hold the unknown address of a VM that the plan changes. */
+    private Entries importedSpec(Resource resource) {
+        return resource.address().is(Kinds.HOST)
+                        && OpaqueValues.containsUnknown(resource.spec())
+                        && inputs.observed(resource.address()) instanceof Observed.Present(Entries values, var _)
+                ? observedSpec(resource, values)
+                : resource.spec();
     }
 
     /**

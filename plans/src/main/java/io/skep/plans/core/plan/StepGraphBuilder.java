@@ -6,7 +6,6 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
@@ -209,8 +208,7 @@ final class StepGraphBuilder {
                 link(createOrUpdate, createOrUpdateSteps.getOrDefault(dependency, List.of()));
             }
         }
-        for (Address dependency :
-                inputs.stored(address).map(ResourceState::dependencies).orElse(Collections.emptySortedSet())) {
+        for (Address dependency : context.storedDependencies(address)) {
             List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
             if (!outlivesReplacement(address, dependency)) {
                 link(dependencyDestroy, destroy);

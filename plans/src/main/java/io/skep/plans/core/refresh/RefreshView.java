@@ -127,18 +127,19 @@ public record RefreshView(
     @Override
     public ReadOnlyConnection connectReadOnly(Address host, Entries outputs)
             throws RemoteException, InterruptedException {
-        JumpResolver resolver =
-                new JumpResolver(address -> address.equals(host) ? outputs : resourceOutputs.get(address));
-        return context.hosts().connectReadOnly(host, connectionOutputs(host, resolver, deferredValues()));
+        return context.hosts().connectReadOnly(host, connectionOutputs(host, outputs, deferredValues()));
     }
 
     /** Returns a host's outputs as a connection needs them: with its jump hosts, its secrets and absolute paths. */
     public Entries connectionOutputs(Address host, DeferredValues deferredValues) throws RemoteException {
-        return connectionOutputs(host, new JumpResolver(resourceOutputs::get), deferredValues);
+        return connectionOutputs(host, resourceOutputs.get(host), deferredValues);
     }
 
-    private Entries connectionOutputs(Address host, JumpResolver resolver, DeferredValues deferredValues)
+    /** Does the same with outputs that the host does not have yet. */
+    public Entries connectionOutputs(Address host, Entries given, DeferredValues deferredValues)
             throws RemoteException {
+        JumpResolver resolver =
+                new JumpResolver(address -> address.equals(host) ? given : resourceOutputs.get(address));
         LocalPaths paths = new LocalPaths(directory());
         Entries outputs = deferredValues.reveal(resolver.resolve(host));
         Optional<Path> missing = paths.missingGeneratedKey(outputs);

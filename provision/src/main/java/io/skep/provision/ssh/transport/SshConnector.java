@@ -65,6 +65,7 @@ public final class SshConnector {
     private final Config config;
     private final LoginMethods.UserKeys userKeys;
     private final JumpTunnel tunnel;
+    private final Optional<FirstContact> firstContact;
 
     // Guarded by the lock of ConnectionPool.
     private Optional<LoginRejectedException> lastRejection = Optional.empty();
@@ -74,11 +75,31 @@ public final class SshConnector {
     private Optional<Authentication> authentication = Optional.empty();
 
     public SshConnector(JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys) {
+        this(tunnel, config, userKeys, Optional.empty());
+    }
+
+    private SshConnector(
+            JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys, Optional<FirstContact> firstContact) {
+        this.firstContact = firstContact;
         this.host = tunnel.host();
         this.endpoint = tunnel.endpoint();
         this.tunnel = tunnel;
         this.config = config;
         this.userKeys = userKeys;
+    }
+
+    /**
+     * Returns the host key with which a new machine first admits the login. A key that it presented before may be the image's,
+     * which cloud-init replaces before it installs the user's.
+     */
+    public static String learnHostKey(
+            JumpTunnel tunnel, Config config, LoginMethods.UserKeys userKeys, Duration timeout, Consumer<String> onWait)
+            throws RemoteException, InterruptedException {
+        FirstContact contact = new FirstContact();
+        SshConnector connector = new SshConnector(tunnel, config, userKeys, Optional.of(contact));
+        connector.booting = true;
+        connector.open(timeout, onWait).close();
+        return contact.lastKey();
     }
 
     /**
@@ -216,7 +237,7 @@ public final class SshConnector {
         client.getTransport().setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
         client.getConnection()
                 .setTimeoutMs((int) TimeLimits.scale(REPLY_TIMEOUT).toMillis());
-        client.addHostKeyVerifier(check);
+        client.addHostKeyVerifier(firstContact.isPresent() ? firstContact.get() : check);
         try {
             if (channel.isPresent()) {
                 client.connectVia(channel.get());

@@ -22,19 +22,23 @@ import java.util.TreeSet;
  * One evaluated instance of a block.
  *
  * @param unknown where the expressions are whose values have unknown parts
+ * @param stated those of the dependencies that {@code depends_on} or the lifecycle names
  */
 record BlockInstance(
         Address address,
         DecodedBody decoded,
         Set<SourceRange> unknown,
         SortedSet<Address> dependencies,
+        SortedSet<Address> stated,
         Lifecycle lifecycle) {
 
     /** Returns a copy with the given lifecycle and the additional dependencies of that lifecycle. */
     BlockInstance withLifecycle(Lifecycle newLifecycle, SortedSet<Address> extraDependencies) {
         TreeSet<Address> merged = new TreeSet<>(dependencies);
         merged.addAll(extraDependencies);
-        return new BlockInstance(address, decoded, unknown, merged, newLifecycle);
+        TreeSet<Address> allStated = new TreeSet<>(stated);
+        allStated.addAll(extraDependencies);
+        return new BlockInstance(address, decoded, unknown, merged, allStated, newLifecycle);
     }
 
     /**

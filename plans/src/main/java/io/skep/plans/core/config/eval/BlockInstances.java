@@ -225,7 +225,8 @@ final class BlockInstances {
             decoded.filter(_ -> type.isFromProvider()).ifPresent(values -> keepNamedHosts(dependencies, values));
             dependencies.addAll(explicitDependencies);
             dependencies.addAll(location.dependencies());
-            decoded.map(values -> new BlockInstance(iteration.address(), values, unknown, dependencies, Lifecycle.NONE))
+            decoded.map(values -> new BlockInstance(
+                            iteration.address(), values, unknown, dependencies, explicitDependencies, Lifecycle.NONE))
                     .map(instance -> applyLifecycle(instance, iteration.scope()))
                     .map(instance ->
                             instance.address().is(Kinds.DATA) ? awaiting(instance, explicitDependencies) : instance)

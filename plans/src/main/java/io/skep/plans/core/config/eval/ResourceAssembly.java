@@ -47,6 +47,7 @@ final class ResourceAssembly {
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
     private final SortedMap<Address, Address> generators = new TreeMap<>();
 
+    private final Map<Address, SortedSet<Address>> statedDependencies = new HashMap<>();
     private final DirectiveCollector collector = new DirectiveCollector();
     private final Map<Address, SourceRange> declarationRanges = new HashMap<>();
     /**
@@ -157,6 +158,11 @@ final class ResourceAssembly {
         TreeSet<Address> addresses = new TreeSet<>();
         produced.forEach(resource -> addresses.add(resource.address()));
         return addresses;
+    }
+
+    /** Returns the dependencies that a resource's {@code depends_on} or lifecycle names. */
+    SortedSet<Address> statedDependencies(Address resource) {
+        return statedDependencies.getOrDefault(resource, new TreeSet<>());
     }
 
     private boolean hasResolvedDependencies(Resource resource) {
@@ -293,6 +299,7 @@ final class ResourceAssembly {
             SourceRange existing = declarationRanges.putIfAbsent(resource.address(), range);
             if (existing == null) {
                 resources.put(resource.address(), resource);
+                statedDependencies.put(resource.address(), instance.stated());
             } else {
                 diagnostics.error(
                         "Duplicate resource", resource.address() + " is already declared at " + existing + ".", range);

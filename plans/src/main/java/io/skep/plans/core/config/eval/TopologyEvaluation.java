@@ -104,18 +104,20 @@ public final class TopologyEvaluation {
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())
                 .forEach(source -> sourceTexts.put(source.name(), source.text()));
-        return ProviderDependencies.complete(new Topology(
-                name,
-                resources,
-                root.evaluatedOutputs(),
-                sourceTexts,
-                nonSensitive,
-                Topology.digestOf(sourceTexts, nonSensitive),
-                directives,
-                planned.wereAsked()
-                        ? new EvaluationStatus(
-                                new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
-                        : EvaluationStatus.FINAL));
+        return ProviderDependencies.complete(
+                new Topology(
+                        name,
+                        resources,
+                        root.evaluatedOutputs(),
+                        sourceTexts,
+                        nonSensitive,
+                        Topology.digestOf(sourceTexts, nonSensitive),
+                        directives,
+                        planned.wereAsked()
+                                ? new EvaluationStatus(
+                                        new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
+                                : EvaluationStatus.FINAL),
+                assembly::statedDependencies);
     }
 
     /** Returns a session that evaluates expressions in the root module's scope. */

@@ -1,0 +1,87 @@
+package io.skep.cli.simulated;
+
+import io.skep.cli.connection.HostConnections;
+import io.skep.drivers.simulated.SimulatedDriver;
+import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/** Connects to simulated machines as SSH would: by address, with a known_hosts file, and only with a login that they admit. */
+final class VmLogins implements HostConnections {
+    private final SimulatedWorld world;
+    private final Set<Integer> knownHosts = new HashSet<>();
+
+    /** The machines whose key was learned, once for each time. */
+    final List<String> learned = new ArrayList<>();
+
+    /** Tells whether the machine with a number admits the login in a host's outputs. */
+    BiPredicate<Integer, Entries> admits = (_, _) -> true;
+
+    /** The machine that does not answer when its key is to be learned. */
+    String silent = "";
+
+    VmLogins(SimulatedWorld world) {
+        this.world = world;
+    }
+
+    /** Lists the present machines in known_hosts. */
+    void scanKeys() {
+        world.machines().all().forEach(machine -> knownHosts.add(machine.number()));
+    }
+
+    @Override
+    public Looking connectReadOnly(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return world.connectReadOnly(host, verified(host, outputs));
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return world.connect(host, verified(host, outputs));
+    }
+
+    @Override
+    public synchronized String learnHostKey(Address host, Entries outputs, Consumer<String> onWait)
+            throws RemoteException {
+        SimulatedMachine machine = machineAt(host, outputs);
+        if (machine.tag().name().equals(silent)) {
+            throw new RemoteException(host + " does not answer", false);
+        }
+        learned.add(machine.tag().name());
+        return SimulatedDriver.HOST_KEY_PREFIX + machine.number();
+    }
+
+    private Entries verified(Address host, Entries outputs) throws RemoteException {
+        if (Values.textOf(outputs, "host_key").isEmpty()) {
+            int number = machineAt(host, outputs).number();
+            if (!knownHosts.contains(number)) {
+                throw new RemoteException("the host key of " + host + " is not known", false);
+            }
+            return verified(host, outputs.with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + number)));
+        }
+        String key = Values.textOf(outputs, "host_key").orElseThrow();
+        if (!admits.test(Integer.valueOf(key.substring(SimulatedDriver.HOST_KEY_PREFIX.length())), outputs)) {
+            throw new RemoteException(host + " rejected the login", false);
+        }
+        return outputs;
+    }
+
+    private SimulatedMachine machineAt(Address host, Entries outputs) throws RemoteException {
+        return world.machines().all().stream()
+                .filter(machine -> Values.text(machine.address()).equals(outputs.get("address")))
+                .findFirst()
+                .orElseThrow(() -> new RemoteException("no route to " + host, false));
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,128 @@
+package io.skep.drivers.host;
+
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
+import io.skep.drivers.support.SshSettings;
+import io.skep.drivers.support.VmReference;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.provider.object.ProviderObject;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Trusts the host key that a VM presents after skep has created it. This is a host's first step, so a host that has an ID in the
+ * state is past it, and accepts no other key.
+ */
+public record AcceptHostKey(Address address, String name, Entries settings) implements Step {
+
+    /** Returns the step for a host that the plan creates, if it accepts new keys and its machine is new. */
+    static Optional<Step> planFor(Address host, Entries after, PlanContext context) {
+        HostSpec spec = HostSpec.of(host, after);
+        return BackingVm.of(after)
+                .filter(vm -> vm.acceptsNewHostKey() && isNew(host, vm, context))
+                .map(_ -> new AcceptHostKey(host, spec.name(), spec.settings()));
+    }
+
+    private static boolean isNew(Address host, BackingVm vm, PlanContext context) {
+        Predicate<Address> isCreated = resource -> context.change(resource) instanceof Change.Create
+                || context.change(resource) instanceof Change.Replace
+                || ProviderObject.creationOf(context.storedOutputs(resource)).isPresent();
+        if (!context.isStored(host)) {
+            // A machine with an engine has been set up, and a new disk does not make an imported VM new.
+            return !context.isStored(host.engine())
+                    && !(context.observed(host.engine()) instanceof Observed.Present)
+                    && vm.resources().stream().allMatch(isCreated);
+        }
+        boolean knowsMachine = context.change(host) instanceof Change.Create create
+                && create.resumed()
+                && HostOutputs.of(context.storedOutputs(host)).id().isPresent();
+        return !knowsMachine && vm.resources().stream().anyMatch(isCreated);
+    }
+
+    /**
+     * Returns whether this step has started and not finished. Such a host counts as absent, because nothing on it can be read, and
+     * what the state says of its engine and its node is about its predecessor.
+     */
+    static boolean isUnfinished(ReadContext context, RefreshTarget host, Entries observedOutputs)
+            throws InterruptedException {
+        if (HostOutputs.of(host.outputs()).id().isPresent()
+                || host.stored()
+                        .flatMap(BackingVm::of)
+                        .filter(BackingVm::acceptsNewHostKey)
+                        .isEmpty()) {
+            return false;
+        }
+        try {
+            context.connectReadOnly(host.address(), Entries.NONE.updatedWith(observedOutputs));
+            return false;
+        } catch (RemoteException _) {
+            return true;
+        }
+    }
+
+    /**
+     * Returns the outputs that the driver reported, with the keys that are trusted for the same machine. An accepted key holds
+     * until the topology names a key in its place.
+     */
+    static Entries keepTrust(Site site, String driver, Entries reported, Entries stored) {
+        Entries kept = HostKeyStage.keepTrust(reported, stored);
+        if (!driver.equals(VmReference.DRIVER)) {
+            return kept;
+        }
+        SshSettings login = SshSettings.of(site.settings());
+        boolean named = login.hostKey().or(login::hostFingerprint).isPresent()
+                && !BackingVm.of(site.settings(), Optional.empty()).acceptsNewHostKey();
+        HostKeyStage stage = HostKeyStage.of(kept);
+        if (named) {
+            return stage == HostKeyStage.ACCEPTED ? HostKeyStage.reset(reported) : kept;
+        }
+        return stage == HostKeyStage.FIRST
+                ? new LocalHostKeys(site.directory(), site.dataDirectory())
+                        .accepted(kept)
+                        .map(key -> HostKeyStage.accepted(kept, key))
+                        .orElse(kept)
+                : kept;
+    }
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Accept the SSH host key of the new machine of " + name;
+    }
+
+    @Override
+    public boolean isInterruptible() {
+        return true;
+    }
+
+    @Override
+    public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        Site site = VmAccess.forApply(context, address, settings);
+        Found host = Drivers.named(VmReference.DRIVER).create(site, new HostTag(context.ownership(), address, name));
+        Entries outputs =
+                keepTrust(site, VmReference.DRIVER, HostType.outputsOf(site, name, host), context.outputs(address));
+        if (HostKeyStage.of(outputs) != HostKeyStage.FIRST) {
+            return outputs;
+        }
+        String key = context.learnHostKey(address, Entries.NONE.updatedWith(outputs));
+        new LocalHostKeys(context.directory(), context.dataDirectory()).saveAccepted(outputs, key);
+        context.progress("Trusting " + key);
+        return HostKeyStage.accepted(outputs, key);
+    }
+}
