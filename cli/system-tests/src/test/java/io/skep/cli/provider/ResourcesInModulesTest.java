@@ -62,6 +62,24 @@ class ResourcesInModulesTest {
     }
 
     @Test
+    void an_expression_that_names_nothing_else_of_a_module_can_stay_unknown_in_the_plan() throws IOException {
+        project.write("""
+                module "node" {
+                  source = "./node"
+                  name   = "a"
+                }
+                resource "fake_object" "copy" {
+                  name  = "copy"
+                  value = upper(module.node.fake_object.disk[1].id)
+                }
+                """);
+
+        project.apply();
+
+        project.assertNoChanges();
+    }
+
+    @Test
     void an_output_wins_and_a_terraform_file_sees_outputs_only() throws IOException {
         String call = "module \"node\" {\n source = \"./node\"\n name = \"a\"\n}\n";
         String output = "output \"x\" { value = module.node.fake_object.%s }";

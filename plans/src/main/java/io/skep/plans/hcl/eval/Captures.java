@@ -86,12 +86,13 @@ final class Captures {
     }
 
     private void captureOrThrow(Reference reference) {
+        // First, because an expression that is evaluated again has the captured parts in its scope, but not their root.
+        if (captureNestedParts(reference)) {
+            return;
+        }
         Root root = scope.find(reference.root()).orElse(null);
         if (root == null) {
             throw AccessEvaluator.unknownName(reference.root(), reference.node().range(), scope);
-        }
-        if (captureNestedParts(reference)) {
-            return;
         }
         List<String> path = resolvePath(reference);
         switch (root) {
