@@ -62,6 +62,15 @@ class SuccessorKeysTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_fixed_host_key_gets_a_warning_and_one_that_follows_the_vm_none() throws IOException {
+        edit(KNOWN_HOSTS, "host_key = each.value.name == \"echo\" ? \"simulated 5\" : each.value.host_key");
+        apply();
+        edit("\"one\"", "\"two\"");
+
+        assertThat(succeed("plan")).contains("may be unknown", "creates a VM for host.all[\"echo\"].");
+    }
+
+    @Test
     void each_successors_key_is_accepted_once_however_the_apply_ends() throws IOException {
         importTheVms();
         edit(KNOWN_HOSTS, ACCEPT);
@@ -93,6 +102,11 @@ class SuccessorKeysTest extends ProviderVmsFixture {
         apply();
 
         assertThat(logins.learned).containsExactly("echo");
+        assertThat(succeed("state", "show", "host.all[\"echo\"]")).contains("\"accepted\"");
+
+        edit(KNOWN_HOSTS, "host_key = each.value.host_key");
+        apply();
+        assertThat(succeed("state", "show", "host.all[\"echo\"]")).doesNotContain("\"accepted\"");
     }
 
     @Test

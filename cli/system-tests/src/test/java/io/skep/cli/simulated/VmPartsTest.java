@@ -67,6 +67,16 @@ class VmPartsTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_part_is_not_replaced_without_the_one_that_holds_the_user_data() throws IOException {
+        edit("host_key        = each.value.host_key", "cloud_init = cloud_init.all");
+        edit("memory   = 1", "user_data = cloud_init.all.host_key");
+        edit("service \"web\"", "cloud_init \"all\" {}\nservice \"web\"");
+
+        assertThat(refusal("-replace=fake_record.config[\"echo\"]"))
+                .contains("but not fake_vm.all[\"echo\"], which holds its user data");
+    }
+
+    @Test
     void a_lost_part_is_a_lost_host() {
         world.vanish("delta");
 
