@@ -1,6 +1,5 @@
 package io.skep.cli.adopt;
 
-import io.skep.cli.takeover.ObjectAddress;
 import io.skep.cli.takeover.SwarmFiles;
 import io.skep.cli.takeover.VmHostBlocks;
 import io.skep.plans.provider.terraform.TerraformState;
@@ -28,7 +27,7 @@ public final class TakeoverReport {
         notes.addAll(more);
     }
 
-    public void addMatches(VmHostBlocks blocks, List<ObjectAddress> vms) {
+    public void addMatches(VmHostBlocks blocks, List<Address> vms) {
         int width = blocks.hosts().values().stream()
                 .mapToInt(match -> match.node().hostname().length())
                 .max()
@@ -40,7 +39,7 @@ public final class TakeoverReport {
                                 match.addresses().getFirst(),
                                 match.resource().map(Address::toString).orElse("(no resource)"),
                                 host)));
-        Set<Address> others = vms.stream().map(ObjectAddress::resource).collect(Collectors.toCollection(TreeSet::new));
+        Set<Address> others = new TreeSet<>(vms);
         List<Address> matched = blocks.hosts().values().stream()
                 .flatMap(match -> match.resource().stream())
                 .toList();

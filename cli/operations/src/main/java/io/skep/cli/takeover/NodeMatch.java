@@ -70,7 +70,7 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
         List<NodeMatch> matches = new ArrayList<>();
         for (SwarmMember node : wanted) {
             List<String> addresses = search.addressesOf(node);
-            String choice = chosen.apply(node).orElseGet(() -> choose(node, addresses, found, chooser));
+            String choice = chosen.apply(node).orElseGet(() -> choose(node, addresses, state, found, chooser));
             if (!choice.equals(SKIP)) {
                 matches.add(new NodeMatch(node, addresses, resourceOf(choice, state, matches)));
             }
@@ -114,7 +114,8 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
         }
     }
 
-    private static String choose(SwarmMember node, List<String> addresses, List<ObjectAddress> found, Chooser chooser) {
+    private static String choose(
+            SwarmMember node, List<String> addresses, State state, List<ObjectAddress> found, Chooser chooser) {
         List<ObjectAddress> own = found.stream()
                 .filter(address -> addresses.contains(address.ip()))
                 .toList();
@@ -127,7 +128,12 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
                 found.stream()
                         .filter(address -> address.isOfVm() && address.ip().equals(node.address())),
                 own.stream()));
-        if (likely.isEmpty() && found.stream().noneMatch(ObjectAddress::isOfVm)) {
+        List<Address> allVms = ObjectAddress.vmsIn(state);
+        Stream<String> withoutAddress = allVms.stream()
+                .filter(vm ->
+                        found.stream().noneMatch(address -> address.resource().equals(vm)))
+                .map(Address::toString);
+        if (likely.isEmpty() && allVms.isEmpty()) {
             return GENERIC;
         }
         String reason = vms.size() > 1
@@ -137,7 +143,9 @@ public record NodeMatch(SwarmMember node, List<String> addresses, Optional<Addre
         return chooser.choose(
                 node,
                 reason,
-                Stream.concat(likely.stream(), Stream.of(GENERIC, SKIP)).toList());
+                Stream.of(likely.stream(), withoutAddress, Stream.of(GENERIC, SKIP))
+                        .flatMap(names -> names)
+                        .toList());
     }
 
     private static List<String> namesOf(Stream<ObjectAddress> addresses) {

@@ -19,16 +19,20 @@ import java.util.stream.IntStream;
  *
  * @param path the traversal that reads it, such as {@code .network_data[0].ip_address}
  * @param sensitive whether skep hides that attribute
+ * @param extraction the expression, around {@code %s}, that takes the address from the attribute
  */
-public record ObjectAddress(Address resource, String path, String ip, boolean sensitive) {
+public record ObjectAddress(Address resource, String path, String ip, boolean sensitive, String extraction) {
 
     /** No provider says that a type is a machine, but their names do. */
     private static final Pattern VM_TYPE = Pattern.compile(
-            "(?!.*_(db|sql|rds|redis|database|dns)_).*_(instance|server|droplet|machine|vm|qemu|lxc|container|device)"
+            "(?!.*(sql|_db_|_rds_|redis|database|_dns_)).*_(instance|server|droplet|machine|vm|qemu|lxc|container|device)"
                     + "(_v\\d+|_from_template)?|libvirt_domain");
 
     private static final Pattern IP =
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}{1,4}(:\\p{XDigit}{0,4}){2,7}");
+    /** As libvirt and Proxmox have a static address: with its prefix length, or in a list of settings. */
+    private static final String EMBEDDED = "^(?:ip=)?([0-9.]+)/[0-9]+(?:,.*)?$";
+
     private static final Pattern OF_OTHERS = Pattern.compile(
             "(?i).*(gateway|\\bgw|dns|nameserver|mask|broadcast|mac_?addr|\\.mac\\b|connection|ports).*");
     private static final Pattern PRIVATE =
@@ -37,6 +41,7 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
     /** The order in which to try addresses: IPv4 first, then public before private. */
     static final Comparator<ObjectAddress> PREFERRED = Comparator.comparing(
                     (ObjectAddress found) -> found.ip.contains(":"))
+            .thenComparingInt(found -> found.extraction.length())
             .thenComparing(found -> PRIVATE.matcher(found.ip).matches())
             .thenComparingInt(found -> found.path.length())
             .thenComparing(ObjectAddress::path);
@@ -69,22 +74,44 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
                         .forEach(index ->
                                 collect(resource, path + "[" + index + "]", items.get(index), sensitive, found));
             case Value.Text(String text) -> {
-                if (IP.matcher(text).matches()
-                        && !text.equals("0.0.0.0")
+                String ip = isVm(resource) ? text.replaceFirst(EMBEDDED, "$1") : text;
+                if (IP.matcher(ip).matches()
+                        && !ip.equals("0.0.0.0")
                         && !OF_OTHERS.matcher(path).matches()) {
-                    found.add(new ObjectAddress(resource, path, text, sensitive));
+                    found.add(new ObjectAddress(
+                            resource,
+                            path,
+                            ip,
+                            sensitive,
+                            ip.equals(text) ? "%s" : "regex(\"" + EMBEDDED + "\", %s)[0]"));
                 }
             }
             default -> {}
         }
     }
 
-    public boolean isOfVm() {
+    /** Returns the VMs of a state, also those whose address it does not tell. */
+    public static List<Address> vmsIn(State state) {
+        return state.resources().keySet().stream()
+                .filter(address -> !address.isDeposed() && isVm(address))
+                .toList();
+    }
+
+    private static boolean isVm(Address resource) {
         return VM_TYPE.matcher(resource.kind()).matches();
+    }
+
+    boolean isOfVm() {
+        return isVm(resource);
+    }
+
+    /** Returns whether it is an address of its own, which outlives a VM. */
+    boolean isFloating() {
+        return resource.kind().matches(".*_(eip|floating_?ip|reserved_ip)(_v\\d+)?");
     }
 
     /** Returns the expression that reads the address, given the one for its object. */
     String expression(String object) {
-        return sensitive ? "nonsensitive(" + object + path + ")" : object + path;
+        return extraction.formatted(sensitive ? "nonsensitive(" + object + path + ")" : object + path);
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param edits the new text of each file to write
  * @param notes what the user should know about the state's place
  */
-public record SkepSettings(SortedMap<String, String> edits, List<String> notes) {
+public record SkepSettings(SortedMap<String, String> edits, List<String> notes, boolean isNewTopology) {
 
     private static final String FILE = "skep.hcl";
     private static final String READ_FILES = "terraform_files = true\n";
@@ -53,7 +53,7 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes) 
             return create(terraform);
         }
         if (own.size() < topology.size() || terraform.files().isEmpty() || declaresAny(own, state)) {
-            return new SkepSettings(new TreeMap<>(), List.of());
+            return new SkepSettings(new TreeMap<>(), List.of(), false);
         }
         if (own.stream().anyMatch(file -> !file.name().endsWith(".hcl"))) {
             throw new UserError(
@@ -76,11 +76,12 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes) 
                                 file.text().substring(0, start) + "\n" + READ_FILES
                                         + file.text().substring(start, end).strip() + "\n"
                                         + file.text().substring(end)),
-                        notes);
+                        notes,
+                        false);
             }
         }
         new GeneratedFiles(terraform.directory()).requireAbsent(FILE);
-        return new SkepSettings(formatted(FILE, "skep {\n" + READ_FILES + "}\n"), notes);
+        return new SkepSettings(formatted(FILE, "skep {\n" + READ_FILES + "}\n"), notes, false);
     }
 
     /** Returns whether the topology has copies of Terraform's blocks, as it does after the files were renamed. */
@@ -117,7 +118,7 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes) 
                 : "skep has no " + backend.type()
                         + " backend, so its state is in .skep. To share it, add a state block and run"
                         + " `skep state migrate`.";
-        return new SkepSettings(formatted(FILE, text), backend.isLocal() ? List.of() : List.of(note));
+        return new SkepSettings(formatted(FILE, text), backend.isLocal() ? List.of() : List.of(note), true);
     }
 
     /** Returns the block for the same storage. It names another place than Terraform's state has, and no credentials. */
@@ -141,6 +142,8 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes) 
                 Optional.of(block(
                         "postgres",
                         Map.of(
+                                "key",
+                                Optional.of(Values.textOf(given, "schema_name").orElse("terraform_remote_state")),
                                 "url",
                                 Optional.of(withoutPassword(required(backend, "conn_str"))
                                         .replaceFirst("^postgres:", "postgresql:")))));

@@ -29,8 +29,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +69,7 @@ public final class SwarmSearch {
      *
      * @param managers addresses that the user gave. The first decides among several swarms.
      */
-    public Optional<LiveSwarm> find(List<String> managers, List<ObjectAddress> vms) throws InterruptedException {
+    public Optional<LiveSwarm> find(List<String> managers) throws InterruptedException {
         probe(managers.stream());
         if (!managers.isEmpty() && !failures.isEmpty()) {
             throw cannotLogIn(List.of(NextStep.manual(login.keyscanAdvice(failures.keySet()))));
@@ -78,7 +78,10 @@ public final class SwarmSearch {
                 .filter(Membership::isManager)
                 .map(Membership::clusterId)
                 .findFirst();
-        probe(vms.stream().map(ObjectAddress::ip).filter(this::isKnown));
+        probe(ObjectAddress.in(state).stream()
+                .filter(found -> found.isOfVm() || found.isFloating())
+                .map(ObjectAddress::ip)
+                .filter(this::isKnown));
         if (managers.isEmpty() && engines.values().stream().allMatch(Membership::isInactive)) {
             if (!failures.isEmpty()) {
                 throw cannotLogIn(List.of());
@@ -112,17 +115,25 @@ public final class SwarmSearch {
     }
 
     /** Returns what to say if {@link #find} found no swarm although there are VMs. */
-    public Optional<Diagnostic> noSwarmWarning(List<ObjectAddress> vms) {
-        Map<Address, String> unknown = new TreeMap<>();
-        vms.forEach(vm -> unknown.putIfAbsent(vm.resource(), vm.ip()));
-        vms.stream().filter(vm -> isKnown(vm.ip())).forEach(vm -> unknown.remove(vm.resource()));
+    public Optional<Diagnostic> noSwarmWarning() {
+        List<ObjectAddress> found = ObjectAddress.in(state);
+        Function<Address, Stream<String>> addresses = vm ->
+                found.stream().filter(address -> address.resource().equals(vm)).map(ObjectAddress::ip);
+        List<Address> unknown = ObjectAddress.vmsIn(state).stream()
+                .filter(vm -> addresses.apply(vm).noneMatch(this::isKnown))
+                .toList();
+        List<String> toScan =
+                unknown.stream().flatMap(vm -> addresses.apply(vm).limit(1)).toList();
         return unknown.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Diagnostic.warning(
                                 "No swarm found",
-                                "skep knows no SSH host key for " + Wording.list(unknown.keySet(), MAX_LISTED)
+                                "skep knows no address with an SSH host key for " + Wording.list(unknown, MAX_LISTED)
                                         + ", so it did not connect to them. They are no hosts, and change without a drain.")
-                        .withHint(login.keyscanAdvice(unknown.values()) + ". Then run this command again."));
+                        .withHint(
+                                toScan.isEmpty()
+                                        ? "Run this command again, and name a manager with -address."
+                                        : login.keyscanAdvice(toScan) + ". Then run this command again."));
     }
 
     /** Returns the addresses at which a node answered. */

@@ -159,6 +159,12 @@ public final class VmHostBlocks {
         if (attributesWith(match, match.addresses()).isEmpty()) {
             notes.add(host + " has a fixed address, because no attribute of " + vm(match) + " holds it.");
         }
+        found.stream()
+                .filter(address -> address.isFloating() && match.addresses().contains(address.ip()))
+                .findFirst()
+                .ifPresent(address -> notes.add("A successor of " + vm(match)
+                        + " starts with another address than the one it keeps. Set the address of " + host + " to "
+                        + address.expression(address.resource().toString()) + "."));
         if (advertisesOther(match, match.addresses().getFirst())
                 && attributesWith(match, List.of(match.node().address())).isEmpty()) {
             notes.add(host + " is in the swarm as " + match.node().address() + ", which no attribute of " + vm(match)

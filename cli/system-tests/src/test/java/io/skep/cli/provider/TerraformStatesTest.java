@@ -248,6 +248,7 @@ class TerraformStatesTest {
             .terraform.tfstate.lock.info | {}                                                         | half applied
             .terraform/environment       | staging                                                    | in the workspace "staging"
             .terraform/terraform.tfstate | {"backend": {"type": "s3"}}                                | is a stale copy
+            backend.tf.json              | {"terraform": {"backend": {"s3": {}}}}                     | in its s3 backend
             """)
     void names_why_a_state_cannot_be_taken(String file, String text, String cause) throws IOException {
         project.write("main.tf", PET)
@@ -288,6 +289,43 @@ class TerraformStatesTest {
 
         project.assertNoChanges();
         assertThat(project.run(0, "state", "list")).contains("random_pet.new", "random_pet.own");
+    }
+
+    @Test
+    void passwords_are_told_apart_although_they_share_their_id() throws IOException {
+        project.environment.put("SKEP_STATE_PASSPHRASE", "a passphrase for the test");
+        project.write("resource \"random_password\" \"own\" { length = 17 }\n").apply();
+        project.write("main.tf", "resource \"random_password\" \"db\" { length = 17 }\n")
+                .write("terraform.tfstate", state(1, password("")));
+        project.run(0, "adopt", ADOPT);
+        project.assertNoChanges();
+
+        Files.delete(directory.resolve(".skep/terraform.json"));
+        project.write("terraform.tfstate", state(2, password("").replace(PASSWORD, "another7walnut3ki")));
+
+        assertThat(project.run(1, "adopt", ADOPT)).contains("different objects at random_password.db");
+    }
+
+    @Test
+    void an_object_that_skep_has_moved_is_not_taken_twice() throws IOException {
+        project.write("main.tf", PET)
+                .write("terraform.tfstate", petState(3, "calm-otter"))
+                .run(0, "adopt", ADOPT);
+        project.write("main.tf", PET.replace("name", "other"))
+                .run(0, "state", "mv", "random_pet.name", "random_pet.other");
+
+        project.write("terraform.tfstate", petState(4, "calm-otter")).run(0, "adopt", ADOPT);
+
+        project.assertNoChanges();
+    }
+
+    @Test
+    void does_not_join_the_state_of_another_topology() throws IOException {
+        project.write("main.hcl", "resource \"random_pet\" \"other\" {}\n").apply();
+        Files.delete(directory.resolve("main.hcl"));
+        project.write("main.tf", PET).write("terraform.tfstate", petState(3, "calm-otter"));
+
+        assertThat(project.run(1, "adopt", ADOPT)).contains("already holds one, with random_pet.other");
     }
 
     @Test
@@ -339,6 +377,7 @@ class TerraformStatesTest {
             s3   | bucket = "b"; key = "prod/terraform.tfstate"; secret_key = "hunter2"      | key    = "prod/terraform.skep"
             pg   | conn_str = "postgres://ann:hunter2@db/tf?sslmode=disable"                 | url = "postgresql://db/tf?sslmode=disable"
             http | address = "https://g/state/a"; lock_address = "https://g/state/a/lock"    | lock_address = "https://g/state/a-skep/lock"
+            pg   | conn_str = "postgres://db/tf"; schema_name = "blog"                       | key = "blog"
             gcs  | bucket = "b"                                                              | skep has no gcs backend
             """)
     void a_backend_gets_an_equivalent_at_another_place_and_without_credentials(

@@ -35,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts the objects of a Terraform state into skep's, in two steps. {@link #draft} adds them as they are, and a plan of that draft has the
@@ -61,23 +62,35 @@ public record TakenObjects(TerraformState source, Providers providers) {
                         && ProviderObject.creationOf(stored.outputs()).isEmpty()));
         Set<Address> addresses =
                 source.instances().stream().map(Instance::address).collect(Collectors.toSet());
-        Set<List<Object>> elsewhere = resources.values().stream()
-                .filter(stored -> !addresses.contains(stored.address()))
-                .flatMap(stored ->
-                        idOf(stored).map(id -> List.<Object>of(stored.address().kind(), id)).stream())
-                .collect(Collectors.toSet());
+        List<ResourceState> others = resources.values().stream()
+                .filter(stored ->
+                        Kinds.isProviderResource(stored.address().kind()) && !addresses.contains(stored.address()))
+                .toList();
         List<Address> conflicts = new ArrayList<>();
         for (Instance instance : source.instances()) {
-            Value id = instance.attributes().get("id");
+            ResourceState provider = providerOf(instance, topology);
             ResourceState present = resources.get(instance.address());
-            if (present != null) {
-                if (!idOf(present).equals(Optional.of(id))) {
-                    conflicts.add(instance.address());
+            if (present == null) {
+                // Without a block it would be destroyed, so it must not be an object that skep has moved.
+                if (topology.resources().containsKey(instance.address())
+                        || others.stream().noneMatch(other -> mayBeSame(other, instance, provider))) {
+                    resources.putIfAbsent(provider.address(), provider);
+                    resources.put(instance.address(), toResource(instance, provider));
+                } else {
+                    others.stream()
+                            .filter(other -> mayBeSame(other, instance, provider) && !isEqual(other, instance))
+                            .findFirst()
+                            .ifPresent(other -> {
+                                throw new UserError(
+                                        "Terraform's " + instance.address()
+                                                + " has no block, and may be the object that skep has at "
+                                                + other.address() + ".",
+                                        NextStep.manual(
+                                                "If it is, run `tofu state rm` for it. If not, let Terraform move or destroy it first."));
+                            });
                 }
-            } else if (!elsewhere.contains(List.of(instance.address().kind(), id))) {
-                ResourceState provider = providerOf(instance, topology);
-                resources.putIfAbsent(provider.address(), provider);
-                resources.put(instance.address(), toResource(instance, provider));
+            } else if (!mayBeSame(present, instance, provider)) {
+                conflicts.add(instance.address());
             }
         }
         if (!conflicts.isEmpty()) {
@@ -90,12 +103,48 @@ public record TakenObjects(TerraformState source, Providers providers) {
         return new State(state.lineage(), state.serial(), topology.name(), resources, state.outputs());
     }
 
-    private static Optional<Value> idOf(ResourceState stored) {
-        return Optional.of(stored)
-                .filter(_ -> Kinds.isProviderResource(stored.address().kind()))
-                .flatMap(_ -> ProviderObject.in(stored.outputs()))
-                .map(object -> ValueSchema.part(object.value(), "id"))
-                .filter(id -> !(id instanceof Value.Nothing));
+    /** An ID does not tell generated secrets apart: that of every {@code random_password} is "none". Other values may have drifted. */
+    private boolean mayBeSame(ResourceState stored, Instance instance, ResourceState provider) {
+        return stored.address().is(instance.address().kind())
+                && ProviderObject.in(stored.outputs())
+                        .filter(object -> Stream.concat(Stream.of("id"), secretsOf(instance, provider))
+                                .allMatch(name -> ValueSchema.part(object.value(), name)
+                                        .equals(instance.attributes().get(name))))
+                        .isPresent();
+    }
+
+    private Stream<String> secretsOf(Instance instance, ResourceState provider) {
+        return ProviderSpec.of(provider.spec())
+                .schema(providers)
+                .type(instance.address().kind(), false)
+                .stream()
+                .flatMap(type -> type.block().attributes().entrySet().stream())
+                .filter(attribute -> attribute.getValue().is(Trait.SENSITIVE)
+                        && attribute.getValue().isReadOnly()
+                        && instance.attributes().get(attribute.getKey()) instanceof Value.Text)
+                .map(Map.Entry::getKey);
+    }
+
+    private static boolean isEqual(ResourceState stored, Instance instance) {
+        return ObjectView.withoutEmpty(
+                        ProviderObject.in(stored.outputs()).orElseThrow().value())
+                .equals(ObjectView.withoutEmpty(instance.attributes()));
+    }
+
+    /** Refuses a state of skep that holds what neither the files nor the Terraform state have, and so is another topology's. */
+    public void requireNoStrangers(State state, Topology topology) {
+        Set<Address> strangers = new TreeSet<>(state.resources().keySet());
+        strangers.removeIf(address ->
+                Kinds.isPassive(address.kind()) || topology.resources().containsKey(address));
+        source.instances().forEach(instance -> strangers.remove(instance.address()));
+        if (!strangers.isEmpty()) {
+            throw new UserError(
+                    "The place for skep's state already holds one, with " + Wording.list(strangers, MAX_LISTED)
+                            + ". These files would destroy them.",
+                    NextStep.manual(
+                            "If this directory was taken over before, get the files that adopt wrote then. Otherwise write"
+                                    + " skep.hcl yourself, with a name and a state block of its own."));
+        }
     }
 
     /** Returns the configuration that the object's block names, or else the one that the state names. */

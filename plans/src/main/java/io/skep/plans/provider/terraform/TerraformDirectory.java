@@ -22,6 +22,7 @@ import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,23 +61,45 @@ public record TerraformDirectory(Path directory, String workspace) {
                 .flatMap(backend -> Values.textOf(backend, "type")
                         .map(type -> new BackendBlock(type, Values.entriesOf(backend, "config"))));
         return recorded.or(() -> files().stream()
-                        .flatMap(file -> blocksOf(file, "terraform"))
-                        .flatMap(block -> block.body().blocks().stream())
-                        .filter(block ->
-                                block.type().equals("backend") || block.type().equals("cloud"))
-                        .map(TerraformDirectory::toBackend)
-                        .findFirst())
+                        .sorted(Comparator.comparing(
+                                file -> String.valueOf(file.getFileName()).matches("(.*_)?override\\..*")))
+                        .flatMap(TerraformDirectory::backendsIn)
+                        .reduce((_, later) -> later))
                 .orElse(BackendBlock.LOCAL);
     }
 
-    /** Returns the top-level blocks of a type, as far as the file parses. */
-    public static Stream<Block> blocksOf(Path file, String type) {
-        return readIfPresent(file).stream()
-                .flatMap(
-                        text -> HclSyntax.parseHcl(new SourceFile(file.toString(), text), new Diagnostics())
-                                .body()
-                                .blocks(type)
-                                .stream());
+    /** Returns the backends of a file, as far as it parses. */
+    private static Stream<BackendBlock> backendsIn(Path file) {
+        String text;
+        try {
+            // Every plan comes here, also beside files that are not its own.
+            text = UserFiles.decodeLeniently(UserFiles.readBytes(file));
+        } catch (IOException _) {
+            return Stream.empty();
+        }
+        if (file.toString().endsWith(".json")) {
+            return bodies(TerraformState.parseJson(text).orElse(Entries.NONE).get("terraform"))
+                    .flatMap(terraform -> Stream.concat(
+                            bodies(terraform.get("cloud")).map(body -> new BackendBlock("cloud", body)),
+                            bodies(terraform.get("backend"))
+                                    .flatMap(backend -> backend.entries().entrySet().stream())
+                                    .flatMap(type -> bodies(type.getValue())
+                                            .map(body -> new BackendBlock(type.getKey(), body)))));
+        }
+        return HclSyntax.parseHcl(new SourceFile(file.toString(), text), new Diagnostics())
+                .body()
+                .blocks("terraform")
+                .stream()
+                .flatMap(block -> block.body().blocks().stream())
+                .filter(block -> block.type().equals("backend") || block.type().equals("cloud"))
+                .map(TerraformDirectory::toBackend);
+    }
+
+    /** In JSON, a block is an object or a list of them. */
+    private static Stream<Entries> bodies(Value blocks) {
+        return Conversions.toList(blocks).orElse(List.of(blocks)).stream()
+                .filter(Entries.class::isInstance)
+                .map(Entries.class::cast);
     }
 
     private static BackendBlock toBackend(Block block) {
@@ -187,7 +210,9 @@ public record TerraformDirectory(Path directory, String workspace) {
 
     static Optional<String> readIfPresent(Path file) {
         try {
-            return Files.exists(file) ? Optional.of(UserFiles.decode(UserFiles.readStored(file))) : Optional.empty();
+            return Files.exists(file) && !Files.isDirectory(file)
+                    ? Optional.of(UserFiles.decode(UserFiles.readStored(file)))
+                    : Optional.empty();
         } catch (IOException e) {
             throw new UserError("Cannot read " + file + ": " + UserFiles.reason(e) + ".", e);
         }

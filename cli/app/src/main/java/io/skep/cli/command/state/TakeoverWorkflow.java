@@ -111,9 +111,14 @@ record TakeoverWorkflow(
             }
         }
         Path path = new LocalPaths(terraform.directory()).resolve(location).normalize();
-        return Files.isDirectory(path)
-                ? new TerraformDirectory(path, terraform.workspace()).localState()
-                : TerraformDirectory.read(path);
+        if (!Files.isDirectory(path)) {
+            return TerraformDirectory.read(path);
+        }
+        TerraformDirectory owner = new TerraformDirectory(path, terraform.workspace());
+        owner.requireSameWorkspace(session.skep().context().environment());
+        TerraformState state = owner.localState();
+        owner.requireCurrent(state);
+        return state;
     }
 
     private ExitCode refuse(List<Diagnostic> errors) {
@@ -147,6 +152,7 @@ record TakeoverWorkflow(
         private final PendingFiles files;
         private final TakeoverReport report = new TakeoverReport();
         private final List<Diagnostic> warnings = new ArrayList<>();
+        private boolean isNewTopology;
         private boolean storing;
 
         Run(TerraformState source, PendingFiles files) {
@@ -163,6 +169,7 @@ record TakeoverWorkflow(
                             .readIfPresent(skep.directory()));
             settings.edits().forEach((name, text) -> files.write(name, text, false));
             report.addNotes(settings.notes());
+            isNewTopology = settings.isNewTopology();
 
             LoadedTopology first = session.readTopology();
             if (first.topology().isEmpty() && first.reader().unsetVariables().isEmpty()) {
@@ -198,6 +205,9 @@ record TakeoverWorkflow(
             }
             boolean isNew = earlier.isEmpty() || earlier.get().serial() < source.serial();
             TakenObjects objects = new TakenObjects(source, session.skep().providers());
+            if (isNewTopology) {
+                objects.requireNoStrangers(before, topology);
+            }
             State drafted = isNew ? objects.draft(before, topology, earlier) : before;
             DraftPlan plan = DraftPlan.of(session, topology, loaded, drafted);
             State moved = StoredValues.afterMoves(plan.result().topology(), drafted, session.types());
@@ -277,17 +287,15 @@ record TakeoverWorkflow(
         }
 
         private void searchSwarm(State state, LoadedTopology loaded) throws InterruptedException {
-            List<ObjectAddress> vms = ObjectAddress.in(state).stream()
-                    .filter(ObjectAddress::isOfVm)
-                    .toList();
+
             SwarmSearch search = new SwarmSearch(
                     session.operationContext(
                             loaded.resolver(), session.reporter().display()),
                     state,
                     login);
-            Optional<LiveSwarm> live = search.find(managers, vms);
+            Optional<LiveSwarm> live = search.find(managers);
             if (live.isEmpty()) {
-                search.noSwarmWarning(vms).ifPresent(warnings::add);
+                search.noSwarmWarning().ifPresent(warnings::add);
                 return;
             }
             VmHostBlocks blocks = new VmHostBlocks(
@@ -307,7 +315,7 @@ record TakeoverWorkflow(
             new GeneratedFiles(session.skep().directory()).requireAbsent(SwarmFiles.HOSTS);
             List<SourceFile> sources = new ArrayList<>(loaded.files());
             sources.addFirst(new SourceFile(SwarmFiles.HOSTS, blocks.text()));
-            report.addMatches(blocks, vms);
+            report.addMatches(blocks, ObjectAddress.vmsIn(state));
             write(SwarmFiles.of(
                     live.get().withHosts(hosts),
                     ids,
