@@ -50,7 +50,7 @@ public final class TakeoverReport {
                             + " host's driver block.");
         }
         if (!others.isEmpty()) {
-            notes.add("These are no hosts, so they change without a drain: " + Wording.list(others, MAX_LISTED) + ".");
+            notes.add("These are not hosts, so they change without a drain: " + Wording.list(others, MAX_LISTED) + ".");
         }
         beforeReplacement.addAll(blocks.notes());
     }
@@ -85,7 +85,7 @@ public final class TakeoverReport {
                 + section("Nodes", matches)
                 + swarm
                 + section(
-                        "skep runs no provisioner, and refuses a change that would. Remove these before a VM is replaced or added",
+                        "Remove these before a VM is replaced or added (a change that would run a provisioner is refused)",
                         buildSteps)
                 + section("Before a VM is replaced", beforeReplacement)
                 + section("Notes", notes)

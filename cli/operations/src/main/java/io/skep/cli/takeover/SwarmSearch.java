@@ -129,7 +129,7 @@ public final class SwarmSearch {
                 : Optional.of(Diagnostic.warning(
                                 "No swarm found",
                                 "skep knows no address with an SSH host key for " + Wording.list(unknown, MAX_LISTED)
-                                        + ", so it did not connect to them. They are no hosts, and change without a drain.")
+                                        + ", so it did not connect to them. They are not hosts, and change without a drain.")
                         .withHint(
                                 toScan.isEmpty()
                                         ? "Run this command again, and name a manager with -address."

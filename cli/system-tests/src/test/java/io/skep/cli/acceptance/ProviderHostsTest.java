@@ -4,19 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.local.LinuxCapabilities;
 import io.skep.plans.testing.Await;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,10 +140,8 @@ class ProviderHostsTest {
     private static Path root;
 
     private final Lab lab = new Lab(NAME);
-    private final AtomicInteger requests = new AtomicInteger();
     private Example example;
     private Skep skep;
-    private volatile List<String> addresses = List.of();
 
     @BeforeAll
     void createSwarm() throws Exception {
@@ -235,21 +224,8 @@ class ProviderHostsTest {
     }
 
     private String applyUnderLoad() throws Exception {
-        String output;
-        discoverHosts();
-        requests.set(0);
-        try (BackgroundPoller<Integer> running = BackgroundPoller.every(Duration.ofMillis(700), this::discoverHosts);
-                BackgroundPoller<Long> active =
-                        BackgroundPoller.every(Duration.ofSeconds(1), this::activeNodesAssertingQuorum);
-                BackgroundPoller<Boolean> answered = BackgroundPoller.every(Duration.ofMillis(50), this::request)) {
-            output = skep.succeed("apply", "-auto-approve");
-
-            assertThat(requests).hasValueGreaterThan(50);
-            assertThat(answered.values()).as("answers to %s requests", requests).containsExactly(true);
-            assertThat(active.failures()).extracting(Throwable::getMessage).isEmpty();
-            assertThat(active.values()).as("active nodes").containsOnly(4L, 5L);
-            assertThat(running.values()).as("running containers").allMatch(count -> count >= 4);
-        }
+        String output =
+                new ClientLoad(lab, MANAGERS, "well").during(() -> skep.succeed("apply", "-auto-approve"), 4L, 5L);
         assertConverged();
         return output;
     }
@@ -261,65 +237,5 @@ class ProviderHostsTest {
                         .allSatisfy((_, state) -> assertThat(state).startsWith("Ready Active")));
         lab.awaitReplicas("m1", "web", "2/2");
         skep.succeed("plan", "-detailed-exitcode");
-    }
-
-    private int discoverHosts() throws InterruptedException {
-        addresses =
-                lab
-                        .docker(
-                                "network",
-                                "inspect",
-                                "--format",
-                                "{{range .Containers}}{{println .IPv4Address}}{{end}}",
-                                NAME)
-                        .stream()
-                        .map(address -> address.replaceFirst("/.*", ""))
-                        .toList();
-        return addresses.size();
-    }
-
-    /** Like a load balancer, tries the next host if one does not answer. */
-    private boolean request() {
-        requests.incrementAndGet();
-        return addresses.stream().anyMatch(ProviderHostsTest::isServing);
-    }
-
-    private static boolean isServing(String address) {
-        try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create("http://" + address + ":8080/").toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(1_000);
-            connection.setReadTimeout(10_000);
-            try (InputStream body = connection.getInputStream()) {
-                return new String(body.readAllBytes(), StandardCharsets.UTF_8)
-                        .strip()
-                        .equals("well");
-            } finally {
-                connection.disconnect();
-            }
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** Asks the managers in turn, because one may be away, and a new leader reports the others as unreachable for a moment. */
-    private long activeNodesAssertingQuorum() throws InterruptedException {
-        AssertionError failure = new AssertionError("no manager was queried");
-        for (int second = 0; second < 5; second++) {
-            for (String manager : MANAGERS) {
-                try {
-                    SortedMap<String, String> nodes = lab.nodes(manager);
-                    Quorum.assertHeld(nodes);
-                    return nodes.values().stream()
-                            .filter(state -> state.contains("Active"))
-                            .count();
-                } catch (AssertionError e) {
-                    failure = e;
-                }
-            }
-            Thread.sleep(1000);
-        }
-        throw new AssertionError(
-                "Timed out waiting until a manager reports a quorum: " + failure.getMessage(), failure);
     }
 }

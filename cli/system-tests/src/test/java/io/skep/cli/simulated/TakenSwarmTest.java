@@ -147,7 +147,7 @@ class TakenSwarmTest extends ProviderVmsFixture {
         assertThat(directory.resolve("hosts.hcl")).doesNotExist();
 
         assertThat(adopt(0, "-match=echo=skip"))
-                .contains("These are no hosts, so they change without a drain: fake_vm.all[\"echo\"]");
+                .contains("These are not hosts, so they change without a drain: fake_vm.all[\"echo\"]");
 
         assertOnlyImports();
         assertThat(read("hosts.hcl")).contains("host \"all-delta\"").doesNotContain("for_each");

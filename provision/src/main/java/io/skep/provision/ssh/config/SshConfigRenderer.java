@@ -31,7 +31,7 @@ public record SshConfigRenderer(
               MACs +hmac-sha1
             """;
 
-    /** Returns the configuration, which is empty if there are no hosts. */
+    /** Returns the configuration, which is empty if there are not hosts. */
     public String renderConfig() {
         StringBuilder text = new StringBuilder();
         endpoints.forEach((name, endpoint) -> appendSection(text, SshSyntax.alias(name), endpoint));
