@@ -45,8 +45,9 @@ public final class CommandLines {
             skep.usage(err);
             return ExitCode.FAILED.number();
         }
-        command.ifPresent(name -> TerraformEnvironment.warnings(name, context.environment(), directoryOf(arguments))
-                .forEach(warning -> context.err().println("Warning: " + warning)));
+        command.ifPresent(
+                name -> TerraformEnvironment.warnings(name, arguments, context.environment(), directoryOf(arguments))
+                        .forEach(warning -> context.err().println("Warning: " + warning)));
         try {
             return skep.execute(arguments.toArray(String[]::new));
         } catch (Error e) {

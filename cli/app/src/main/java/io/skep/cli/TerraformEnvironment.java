@@ -24,13 +24,18 @@ final class TerraformEnvironment {
     private TerraformEnvironment() {}
 
     /** Returns the warnings for a command. They name variables and never show values. */
-    static List<String> warnings(String command, Map<String, String> environment, Path directory) {
+    static List<String> warnings(
+            String command, List<String> arguments, Map<String, String> environment, Path directory) {
         if (UNAFFECTED_COMMANDS.contains(command)) {
             return List.of();
         }
+        // A takeover reads Terraform's variables before it has written the setting that says so.
+        boolean isTakeover = command.equals("adopt")
+                && arguments.stream()
+                        .anyMatch(argument -> argument.equals("--terraform") || argument.startsWith("--terraform="));
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("TF_") && isSet(name, environment))
-                .filter(name -> !name.startsWith("TF_VAR_") || !TerraformRoot.isEnabledIn(directory))
+                .filter(name -> !name.startsWith("TF_VAR_") || !(isTakeover || TerraformRoot.isEnabledIn(directory)))
                 .sorted()
                 .flatMap(name ->
                         adviceFor(name, command, environment)

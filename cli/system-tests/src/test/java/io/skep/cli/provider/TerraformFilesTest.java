@@ -203,6 +203,66 @@ class TerraformFilesTest {
     }
 
     @Test
+    void an_override_neither_weakens_ignore_changes_nor_adds_a_trigger() throws IOException {
+        project = new ProviderProject(project.directory, Components.real());
+        project.write("main.tf", """
+                variable "v" { default = "1" }
+                resource "terraform_data" "source" { input = var.v }
+                resource "terraform_data" "listed" {
+                  triggers_replace = var.v
+                  lifecycle { ignore_changes = [triggers_replace] }
+                }
+                resource "terraform_data" "all" {
+                  triggers_replace = var.v
+                  lifecycle { ignore_changes = all }
+                }
+                resource "terraform_data" "plain" {}
+                """).write("override.tf", """
+                resource "terraform_data" "listed" {
+                  lifecycle { ignore_changes = [] }
+                }
+                resource "terraform_data" "all" {
+                  lifecycle { ignore_changes = [input] }
+                }
+                resource "terraform_data" "plain" {
+                  lifecycle { replace_triggered_by = [terraform_data.source] }
+                }
+                """);
+        project.apply();
+
+        assertThat(project.run(0, "plan", "-var", "v=2")).contains("0 to add, 1 to change, 0 to destroy");
+    }
+
+    @Test
+    void variables_are_read_as_terraform_reads_them() throws IOException {
+        project.environment.put("TF_VAR_any", "[1, 2]");
+        project.environment.put("TF_VAR_untyped", "[e\u0301]");
+        project.write("main.tf", """
+                variable "any" { type = any }
+                variable "untyped" {}
+                variable "heredoc" {}
+                variable "json" {}
+                output "all" { value = urlencode("${var.any[1]}${var.untyped}${var.heredoc}${var.json}${var.default}") }
+                output "normalized" { value = urlencode(var.untyped) }
+                """)
+                .write("terraform.tfvars", "heredoc = <<-E\n  ${1 ~}\n  a\n  E\n")
+                .write("terraform.tfvars.json", "{\"json\": \"${A}\"}")
+                .write("more.tf.json", "{\"variable\": {\"default\": {\"default\": \"$${B}\"}}}");
+
+        assertThat(project.apply()).contains("\"2%5B%C3%A9%5D1++a%0A%24%7BA%7D%24%24%7BB%7D\"", "\"%5B%C3%A9%5D\"");
+    }
+
+    @Test
+    void a_takeover_does_not_claim_to_ignore_terraforms_variables() throws IOException {
+        Files.delete(project.directory.resolve("skep.hcl"));
+        project.environment.put("TF_VAR_size", "1");
+        project.write("main.tf", "variable \"size\" {}");
+
+        assertThat(project.run(1, "adopt", "-terraform=missing.tfstate")).doesNotContain("ignores");
+        assertThat(project.run(1, "validate")).contains("ignores TF_VAR_size");
+    }
+
+    @Test
     void a_password_is_imported_unseen() throws IOException {
         project = new ProviderProject(project.directory, Components.real());
         project.environment.put("SKEP_STATE_PASSPHRASE", "nine-slow-barges-on-the-canal");

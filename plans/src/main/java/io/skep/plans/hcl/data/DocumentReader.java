@@ -89,6 +89,11 @@ public final class DocumentReader {
         return convertBlocks(JsonReader.read(source, diagnostics));
     }
 
+    /** Parses JSON whose strings are no templates, as in Terraform's variable files. */
+    public Document readLiteralJson(SourceFile source) {
+        return convertBlocks(JsonReader.read(source, false, diagnostics));
+    }
+
     private Document convertBlocks(Document document) {
         Body body = ObjectToBody.convert(document.body(), shapes, diagnostics);
         return new Document(document.source(), body);

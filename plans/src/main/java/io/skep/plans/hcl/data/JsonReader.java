@@ -15,6 +15,7 @@ import io.skep.plans.text.SourceRange;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -38,23 +39,33 @@ final class JsonReader {
                     .build())
             .build();
 
+    /** The paths at which Terraform takes strings literally. A list of objects can stand for an object at each level. */
+    private static final Pattern TERRAFORM_CONSTANT =
+            Pattern.compile("(?s)(/\\d+)?/(variable|output)(/\\d+)?/[^/]+(/\\d+)?/(default|description)(/.*)?");
+
     private static final int UNICODE_ESCAPE_LENGTH = 6;
 
     private final SourceFile source;
     private final Diagnostics diagnostics;
     private final JsonParser parser;
+    private final boolean hasTemplates;
 
-    private JsonReader(SourceFile source, Diagnostics diagnostics, JsonParser parser) {
+    private JsonReader(SourceFile source, Diagnostics diagnostics, JsonParser parser, boolean hasTemplates) {
+        this.hasTemplates = hasTemplates;
         this.source = source;
         this.diagnostics = diagnostics;
         this.parser = parser;
     }
 
     static Document read(SourceFile source, Diagnostics diagnostics) {
+        return read(source, true, diagnostics);
+    }
+
+    static Document read(SourceFile source, boolean hasTemplates, Diagnostics diagnostics) {
         SourceRange fileRange = source.range(0, source.text().length());
         Body body = new Body(List.of(), List.of(), fileRange);
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), source.text())) {
-            body = new JsonReader(source, diagnostics, parser).readBody(fileRange);
+            body = new JsonReader(source, diagnostics, parser, hasTemplates).readBody(fileRange);
         } catch (JacksonException e) {
             diagnostics.error("Invalid JSON", explain(e), rangeOf(e, source));
         }
@@ -116,10 +127,19 @@ final class JsonReader {
         String value = parser.getString();
         int end = endOfString(start);
         SourceRange range = source.range(start, end);
+        if (!hasTemplates || (range.isInTerraformFile() && value.contains("{") && isInConstant())) {
+            return new Literal.Text(value, range);
+        }
         boolean hasNoEscapes = end - start == value.length() + 2;
         SourceFragment fragment =
                 hasNoEscapes ? SourceFragment.of(source, start + 1, end - 1) : escapedFragment(value, start + 1);
         return HclSyntax.parseDataString(fragment, range, diagnostics);
+    }
+
+    private boolean isInConstant() {
+        return TERRAFORM_CONSTANT
+                .matcher(parser.streamReadContext().pathAsPointer().toString())
+                .matches();
     }
 
     /**

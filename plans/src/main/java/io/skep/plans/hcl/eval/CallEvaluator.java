@@ -2,6 +2,7 @@ package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.Wording;
@@ -93,8 +94,11 @@ final class CallEvaluator {
         return names;
     }
 
-    /** Returns the name of the called function without the {@code core::} prefix. */
+    /** Returns the name of the called function without the prefix {@code core::} or that of its dialect. */
     static String unqualifiedName(FunctionCall call) {
+        if (Dialect.of(call) == Dialect.TERRAFORM) {
+            return call.name().substring(Dialect.PREFIX.length());
+        }
         return call.name().startsWith(CORE_PREFIX) ? call.name().substring(CORE_PREFIX.length()) : call.name();
     }
 
@@ -107,7 +111,7 @@ final class CallEvaluator {
         String builtIn = name.equals("timestamp") && call.range().isInTerraformFile() ? "plantimestamp" : name;
         Function function = ProviderCalls.matches(call)
                 ? ProviderCalls.function(evaluator.functions(), call, scope, templates.isRendering())
-                : evaluator.functions().find(builtIn).orElseThrow(() -> unknownFunction(call));
+                : evaluator.functions().find(builtIn, Dialect.of(call)).orElseThrow(() -> unknownFunction(call));
         List<Value> arguments = evaluator.evaluateAll(call.arguments(), scope);
         boolean expands = call.expandFinal() && !arguments.isEmpty();
         if (expands) {
@@ -207,7 +211,7 @@ final class CallEvaluator {
         if (call.arguments().size() != expected || call.expandFinal()) {
             throw EvaluationFailure.withoutValues(
                     "Wrong number of function arguments",
-                    "The function \"" + call.name() + "\" takes "
+                    "The function \"" + unqualifiedName(call) + "\" takes "
                             + Wording.count(expected, "argument") + ", but the call has "
                             + call.arguments().size()
                             + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),

@@ -30,7 +30,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
-import java.text.Normalizer;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,7 +169,7 @@ public final class Evaluator {
 
     private static Value evaluateLiteral(Literal literal) {
         return switch (literal) {
-            case Literal.Text text -> new Text(normalize(text.value()));
+            case Literal.Text text -> new Text(Values.normalize(text.value()));
             case Literal.Decimal decimal -> evaluateNumber(decimal);
             case Literal.Bool bool -> new Bool(bool.value());
             case Literal.Null _ -> Value.NOTHING;
@@ -186,12 +186,6 @@ public final class Evaluator {
                     decimal.range());
         }
         return number;
-    }
-
-    /** Normalizes a string to Unicode NFC, so that strings that look the same compare equal. */
-    static String normalize(String text) {
-        boolean isAscii = text.chars().allMatch(c -> c < 0x80);
-        return isAscii ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
     /** Evaluates the expressions into a mutable list. If several fail, the failure has the errors of all. */

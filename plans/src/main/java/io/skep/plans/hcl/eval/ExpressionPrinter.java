@@ -109,7 +109,20 @@ public final class ExpressionPrinter {
     }
 
     private String formatParts(List<TemplatePart> parts) {
-        return parts.stream().map(this::formatPart).collect(Collectors.joining());
+        return concatenate(parts.stream().map(this::formatPart).toArray(String[]::new));
+    }
+
+    /** Joins the parts of a template. A text's last {@code $} or {@code %} would escape a sequence that starts with the same. */
+    private static String concatenate(String... parts) {
+        StringBuilder text = new StringBuilder();
+        for (String part : parts) {
+            int last = text.length() - 1;
+            if (last >= 0 && (part.startsWith("${") || part.startsWith("%{")) && text.charAt(last) == part.charAt(0)) {
+                text.replace(last, last + 1, "\\u%04x".formatted((int) part.charAt(0)));
+            }
+            text.append(part);
+        }
+        return text.toString();
     }
 
     private String formatPart(TemplatePart part) {
@@ -120,11 +133,15 @@ public final class ExpressionPrinter {
             }
             case TemplatePart.Interpolation interpolation -> "${" + format(interpolation.expression()) + "}";
             case TemplatePart.IfDirective conditional ->
-                "%{if " + format(conditional.condition()) + "}" + formatParts(conditional.whenTrue()) + "%{else}"
-                        + formatParts(conditional.whenFalse()) + "%{endif}";
+                concatenate(
+                        "%{if " + format(conditional.condition()) + "}",
+                        formatParts(conditional.whenTrue()),
+                        "%{else}",
+                        formatParts(conditional.whenFalse()),
+                        "%{endif}");
             case TemplatePart.ForDirective loop ->
                 "%{for " + (loop.keyVariable() == null ? "" : loop.keyVariable() + ", ") + loop.valueVariable() + " in "
-                        + format(loop.collection()) + "}" + formatParts(loop.body()) + "%{endfor}";
+                        + format(loop.collection()) + "}" + concatenate(formatParts(loop.body()), "%{endfor}");
         };
     }
 }

@@ -1,7 +1,9 @@
 package io.skep.plans.hcl.eval;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
@@ -53,7 +55,7 @@ final class TemplateCalls {
     /** Returns the {@code file} call that reads the template of a {@code templatefile} call. */
     static FunctionCall toFileCall(FunctionCall call) {
         Expression path = call.arguments().getFirst();
-        return new FunctionCall("file", call.nameRange(), List.of(path), false, path.range());
+        return new FunctionCall(Dialect.of(call).qualify("file"), call.nameRange(), List.of(path), false, path.range());
     }
 
     Value templateString(FunctionCall call, Scope scope) {
@@ -78,7 +80,8 @@ final class TemplateCalls {
         if (inTemplate) {
             throw EvaluationFailure.withoutValues(
                     "Error in function call",
-                    "A template cannot call " + call.name() + "(). Pass the result in as a template variable instead.",
+                    "A template cannot call " + CallEvaluator.unqualifiedName(call)
+                            + "(). Pass the result in as a template variable instead.",
                     call.range());
         }
         Entries bindings =
@@ -109,7 +112,11 @@ final class TemplateCalls {
                     call.arguments().getFirst().range());
         }
         Diagnostics diagnostics = new Diagnostics();
-        Expression template = HclSyntax.parseTemplate(new SourceFile(name, content), diagnostics)
+        Dialect dialect = Dialect.of(call);
+        // Terraform's file() keeps a byte order mark, but its parser does not.
+        String source = dialect == Dialect.TERRAFORM && content.startsWith("\uFEFF") ? content.substring(1) : content;
+        Expression template = HclSyntax.parseTemplate(
+                        SourceFragment.of(new SourceFile(name, source)), dialect, diagnostics)
                 .orElseThrow(() -> new EvaluationFailure(diagnostics.list()));
         return evaluator.evaluateOrThrow(template, Scope.ofValues(variables.entries()));
     }

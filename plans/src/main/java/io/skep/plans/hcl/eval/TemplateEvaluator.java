@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.ValuePrinter;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,8 +41,7 @@ final class TemplateEvaluator {
         if (fragments.values.stream().anyMatch(OpaqueValues::containsUnknown)) {
             List<Value> start =
                     fragments.values.stream().takeWhile(Text.class::isInstance).toList();
-            return strict.defer(
-                    template, scope, fragments.values, Outline.startingWith(Evaluator.normalize(join(start))));
+            return strict.defer(template, scope, fragments.values, Outline.startingWith(Values.normalize(join(start))));
         }
         return strict.apply(
                 template,
@@ -49,7 +49,7 @@ final class TemplateEvaluator {
                 scope,
                 fragments.values,
                 OperandDepth.SHALLOW,
-                values -> new Text(Evaluator.normalize(join(values))));
+                values -> new Text(Values.normalize(join(values))));
     }
 
     private void collect(List<TemplatePart> parts, Scope scope, Fragments fragments) {

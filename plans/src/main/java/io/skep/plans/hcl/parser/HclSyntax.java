@@ -9,6 +9,7 @@ import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.parser.ParseContext.ParseAbort;
 import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.hcl.syntax.Document;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.Template;
@@ -29,8 +30,13 @@ public final class HclSyntax {
 
     /** Parses a whole file of attributes and blocks. */
     public static Document parseHcl(SourceFile source, Diagnostics diagnostics) {
+        return parseHcl(source, Dialect.ofFile(source.name()), diagnostics);
+    }
+
+    /** Parses a whole file whose name does not tell its dialect. */
+    public static Document parseHcl(SourceFile source, Dialect dialect, Diagnostics diagnostics) {
         Diagnostics parseDiagnostics = new Diagnostics();
-        Body body = ParseContext.ofFile(SourceFragment.of(source), parseDiagnostics)
+        Body body = ParseContext.ofFile(SourceFragment.of(source), dialect, parseDiagnostics)
                 .bodies
                 .parseFile();
         diagnostics.addInSourceOrder(parseDiagnostics);
@@ -54,7 +60,7 @@ public final class HclSyntax {
     /** Parses a single expression that is embedded in another syntax. */
     public static Optional<Expression> parseExpression(SourceFragment fragment, Diagnostics diagnostics) {
         Diagnostics parseDiagnostics = new Diagnostics();
-        ParseContext context = ParseContext.ofExpression(fragment, parseDiagnostics);
+        ParseContext context = ParseContext.ofExpression(fragment, dialectOf(fragment), parseDiagnostics);
         Optional<Expression> expression = parseToEnd(context);
         diagnostics.addInSourceOrder(parseDiagnostics);
         return parseDiagnostics.hasErrors() ? Optional.empty() : expression;
@@ -70,8 +76,14 @@ public final class HclSyntax {
 
     /** Parses a template that is embedded in another syntax. */
     public static Optional<Expression> parseTemplate(SourceFragment fragment, Diagnostics diagnostics) {
+        return parseTemplate(fragment, dialectOf(fragment), diagnostics);
+    }
+
+    /** Parses a template in the dialect of the file that renders it. */
+    public static Optional<Expression> parseTemplate(
+            SourceFragment fragment, Dialect dialect, Diagnostics diagnostics) {
         Diagnostics parseDiagnostics = new Diagnostics();
-        ParseContext context = ParseContext.ofTemplate(fragment, parseDiagnostics);
+        ParseContext context = ParseContext.ofTemplate(fragment, dialect, parseDiagnostics);
         Optional<Expression> template;
         try {
             template = Optional.of(context.expressions.parseAndCheck(context.templates::parseBare));
@@ -80,6 +92,10 @@ public final class HclSyntax {
         }
         diagnostics.addInSourceOrder(parseDiagnostics);
         return parseDiagnostics.hasErrors() ? Optional.empty() : template;
+    }
+
+    private static Dialect dialectOf(SourceFragment fragment) {
+        return Dialect.ofFile(fragment.rangeMapper().range(0, 0).file());
     }
 
     private static Optional<Expression> parseToEnd(ParseContext context) {

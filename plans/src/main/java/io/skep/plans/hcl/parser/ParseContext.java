@@ -8,6 +8,7 @@ import io.skep.plans.hcl.lexer.SourceFragment;
 import io.skep.plans.hcl.lexer.SyntaxErrors;
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 
@@ -19,6 +20,7 @@ final class ParseContext {
     /** The nesting limit, far above what handwritten files need. */
     static final int MAX_DEPTH = 200;
 
+    final Dialect dialect;
     final TokenStream tokens;
     final SyntaxErrors reporter;
     final Escapes escapes;
@@ -37,7 +39,8 @@ final class ParseContext {
 
     private int depth;
 
-    private ParseContext(TokenStream tokens, SyntaxErrors reporter) {
+    private ParseContext(TokenStream tokens, SyntaxErrors reporter, Dialect dialect) {
+        this.dialect = dialect;
         this.tokens = tokens;
         this.reporter = reporter;
         this.escapes = new Escapes(reporter);
@@ -49,22 +52,22 @@ final class ParseContext {
         this.bodies = new BodyParser(this);
     }
 
-    static ParseContext ofFile(SourceFragment fragment, Diagnostics diagnostics) {
+    static ParseContext ofFile(SourceFragment fragment, Dialect dialect, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
         List<Token> tokens = Lexer.tokenizeCode(fragment.text(), reporter);
-        return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter);
+        return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter, dialect);
     }
 
-    static ParseContext ofExpression(SourceFragment fragment, Diagnostics diagnostics) {
+    static ParseContext ofExpression(SourceFragment fragment, Dialect dialect, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
         List<Token> tokens = Lexer.tokenizeCode(fragment.text(), reporter);
-        return new ParseContext(new TokenStream(fragment.text(), tokens, false), reporter);
+        return new ParseContext(new TokenStream(fragment.text(), tokens, false), reporter, dialect);
     }
 
-    static ParseContext ofTemplate(SourceFragment fragment, Diagnostics diagnostics) {
+    static ParseContext ofTemplate(SourceFragment fragment, Dialect dialect, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(fragment, diagnostics);
         List<Token> tokens = Lexer.tokenizeTemplate(fragment.text(), reporter);
-        return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter);
+        return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter, dialect);
     }
 
     /** Enters one nesting level. Every call must be paired with {@link #leave} in a finally block. */

@@ -2,6 +2,7 @@ package io.skep.plans.hcl.parser;
 
 import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,6 +96,9 @@ final class TemplatePieceReader {
     }
 
     private List<TemplatePiece> finish(boolean dedent) {
+        if (context.dialect == Dialect.TERRAFORM) {
+            return TerraformWhitespace.remove(pieces, trimmedAtStart, trimmedAtEnd, dedent);
+        }
         List<TemplatePiece> finished = new ArrayList<>();
         for (int index = 0; index < pieces.size(); index++) {
             TemplatePiece piece = pieces.get(index);

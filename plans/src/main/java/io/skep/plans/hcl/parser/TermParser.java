@@ -132,7 +132,12 @@ final class TermParser {
                 }
             }
             Token close = context.tokens.read();
-            return new FunctionCall(name, nameRange, arguments, expandFinal, nameRange.to(context.range(close)));
+            return new FunctionCall(
+                    context.dialect.qualify(name),
+                    nameRange,
+                    arguments,
+                    expandFinal,
+                    nameRange.to(context.range(close)));
         } finally {
             context.tokens.setNewlinesSignificant(wereNewlinesSignificant);
         }

@@ -5,6 +5,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Numeric;
 import io.skep.plans.text.value.Value.Text;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,12 @@ public final class Values {
 
     public static Text text(String text) {
         return new Text(text);
+    }
+
+    /** Normalizes a string to Unicode NFC, so that strings that look the same compare equal. */
+    public static String normalize(String text) {
+        boolean isAscii = text.chars().allMatch(c -> c < 0x80);
+        return isAscii ? text : Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
     public static Numeric number(long number) {

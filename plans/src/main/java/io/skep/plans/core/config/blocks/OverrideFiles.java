@@ -5,6 +5,7 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
+import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Merges Terraform's override files into the other files of a module, by Terraform's rules. */
@@ -55,7 +57,7 @@ final class OverrideFiles {
                 Optional<Block> base =
                         blocks.stream().filter(block -> isSame(block, override)).findFirst();
                 if (base.isPresent()) {
-                    blocks.set(blocks.indexOf(base.get()), merge(base.get(), override));
+                    blocks.set(blocks.indexOf(base.get()), merge(base.get(), effective(override, base.get())));
                 } else if (override.type().equals(Kinds.PROVIDER)
                         && alias(override).isEmpty()) {
                     blocks.add(override); // A default configuration exists without a block.
@@ -67,6 +69,35 @@ final class OverrideFiles {
                 }
             }
         }
+    }
+
+    /** Returns an override without the lifecycle arguments that Terraform does not take from it. */
+    private static Block effective(Block override, Block base) {
+        boolean ignoresAll = base.body().blocks("lifecycle").stream()
+                .flatMap(lifecycle -> lifecycle.body().attribute("ignore_changes").stream())
+                .anyMatch(ignored ->
+                        ProviderDeclarations.readName(ignored.expression()).equals(Optional.of("all")));
+        Predicate<AttributeSyntax> isTaken = argument -> switch (argument.name()) {
+            case "replace_triggered_by" -> false;
+            case "ignore_changes" ->
+                !ignoresAll
+                        && !(argument.expression() instanceof TupleConstructor list
+                                && list.items().isEmpty());
+            default -> true;
+        };
+        return with(
+                override,
+                override.body().attributes(),
+                override.body().blocks().stream()
+                        .map(block -> block.type().equals("lifecycle")
+                                ? with(
+                                        block,
+                                        block.body().attributes().stream()
+                                                .filter(isTaken)
+                                                .toList(),
+                                        block.body().blocks())
+                                : block)
+                        .toList());
     }
 
     private static boolean isSame(Block block, Block override) {

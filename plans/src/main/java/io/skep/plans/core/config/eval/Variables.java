@@ -225,11 +225,14 @@ public final class Variables {
 
     /**
      * Parses text from the command line or the environment: literally for a primitive type or {@code any}, and as an
-     * expression for other types.
+     * expression for other types. Terraform's files that spell out {@code type = any} get an expression too.
      */
     private Value parseRaw(String name, VariableValue.Raw raw, TypeConstraint type, Block block, boolean sensitive) {
-        if (type instanceof TypeConstraint.Plain) {
-            return new Text(raw.text());
+        boolean isTerraform = block.header().isInTerraformFile();
+        boolean declaresAny = type == TypeConstraint.Plain.ANY
+                && block.body().attribute("type").isPresent();
+        if (type instanceof TypeConstraint.Plain && !(isTerraform && declaresAny)) {
+            return new Text(isTerraform ? Values.normalize(raw.text()) : raw.text());
         }
         Diagnostics diagnostics = new Diagnostics();
         return HclSyntax.parseExpression(new SourceFile(raw.origin(), raw.text()), diagnostics)

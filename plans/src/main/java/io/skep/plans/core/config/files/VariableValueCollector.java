@@ -11,6 +11,7 @@ import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.hcl.syntax.Expression.ObjectConstructor;
 import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Literal;
@@ -140,8 +141,14 @@ public final class VariableValueCollector {
         });
     }
 
+    /** Terraform takes a file of any name with {@code -var-file}. */
+    private Dialect dialectOf(SourceFile source) {
+        return isTerraformRoot && !source.name().matches(".*\\.skepvars(\\.json)?") ? Dialect.TERRAFORM : Dialect.SKEP;
+    }
+
     private List<AttributeSyntax> parseBody(SourceFile source, Diagnostics syntaxDiagnostics) {
-        var body = HclSyntax.parseHcl(source, syntaxDiagnostics).body();
+        var body =
+                HclSyntax.parseHcl(source, dialectOf(source), syntaxDiagnostics).body();
         for (Block block : body.blocks()) {
             diagnostics.error("Unexpected block", "A variable file may contain only attributes.", block.header());
         }
@@ -154,8 +161,8 @@ public final class VariableValueCollector {
      */
     private List<AttributeSyntax> parseObject(SourceFile source, Diagnostics syntaxDiagnostics) {
         Diagnostics jsonDiagnostics = new Diagnostics();
-        Body json = new DocumentReader(BlockShapes.NONE, jsonDiagnostics)
-                .readJson(source)
+        DocumentReader reader = new DocumentReader(BlockShapes.NONE, jsonDiagnostics);
+        Body json = (dialectOf(source) == Dialect.TERRAFORM ? reader.readLiteralJson(source) : reader.readJson(source))
                 .body();
         if (!jsonDiagnostics.hasErrors()) {
             return json.attributes();

@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class Function {
     private @Nullable FunctionParameter variadicParameter;
     private Predicate<List<Value>> inspectsElements = _ -> true;
     private Body body = _ -> Value.NOTHING;
+    private BiFunction<List<Value>, Value, Value> finish = (_, result) -> result;
 
     private Function(String name) {
         this.name = name;
@@ -110,6 +112,18 @@ public final class Function {
         return this;
     }
 
+    /** Returns a copy whose result goes through a further step, which also gets the arguments as they were passed. */
+    Function followedBy(BiFunction<List<Value>, Value, Value> step) {
+        Function copy = named(name).implementedBy(body);
+        copy.parameters.addAll(parameters);
+        copy.requiredCount = requiredCount;
+        copy.firstUnknownAllowed = firstUnknownAllowed;
+        copy.variadicParameter = variadicParameter;
+        copy.inspectsElements = inspectsElements;
+        copy.finish = (arguments, result) -> step.apply(arguments, finish.apply(arguments, result));
+        return copy;
+    }
+
     public String name() {
         return name;
     }
@@ -139,7 +153,7 @@ public final class Function {
                             ? argument
                             : FunctionArguments.convert(parameterAt(index), argument, index));
         }
-        return body.result(new FunctionArguments(name, converted));
+        return finish.apply(arguments, body.result(new FunctionArguments(name, converted)));
     }
 
     /** Returns whether the function takes null at a position, and so gives a result for it. */

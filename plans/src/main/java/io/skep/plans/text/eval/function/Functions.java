@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.syntax.Dialect;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -20,10 +21,16 @@ public final class Functions {
     private final Supplier<List<List<Function>>> categories;
     private @Nullable Map<String, Function> byName;
 
+    private final TerraformFunctions terraform;
     private final Outside outside;
     private final ProviderFunctions providers;
 
-    private Functions(Supplier<List<List<Function>>> categories, Outside outside, ProviderFunctions providers) {
+    private Functions(
+            Supplier<List<List<Function>>> categories,
+            TerraformFunctions terraform,
+            Outside outside,
+            ProviderFunctions providers) {
+        this.terraform = terraform;
         this.categories = categories;
         this.outside = outside;
         this.providers = providers;
@@ -66,13 +73,14 @@ public final class Functions {
                         NetworkFunctions.ALL,
                         new TimeFunctions(clock).all(),
                         new FileFunctions(baseDirectory).all()),
+                new TerraformFunctions(baseDirectory),
                 outside,
                 ProviderFunctions.NONE);
     }
 
     /** Returns these functions and those of providers. */
     public Functions with(ProviderFunctions others) {
-        return new Functions(categories, outside, others);
+        return new Functions(categories, terraform, outside, others);
     }
 
     public ProviderFunctions providers() {
@@ -89,6 +97,11 @@ public final class Functions {
 
     public Optional<Function> find(String name) {
         return Optional.ofNullable(byName().get(name));
+    }
+
+    /** Returns a dialect's version of a function. */
+    public Optional<Function> find(String name, Dialect dialect) {
+        return dialect == Dialect.TERRAFORM ? find(name).map(terraform::versionOf) : find(name);
     }
 
     /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */

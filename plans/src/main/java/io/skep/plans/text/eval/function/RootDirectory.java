@@ -68,8 +68,19 @@ record RootDirectory(Path path, Outside outside) {
 
     /** Reads a file as UTF-8 text. */
     String readText(String pathText) {
+        return decode(readBytes(pathText));
+    }
+
+    /** Reads a file like {@link #readText}, but keeps the byte order mark of UTF-8. */
+    String readTextWithMark(String pathText) {
+        byte[] bytes = readBytes(pathText);
+        boolean hasUtf8Mark = UserFiles.hasByteOrderMark(bytes) && bytes[0] == (byte) 0xEF;
+        return (hasUtf8Mark ? "\uFEFF" : "") + decode(bytes);
+    }
+
+    private static String decode(byte[] bytes) {
         try {
-            return UserFiles.decode(readBytes(pathText));
+            return UserFiles.decode(bytes);
         } catch (CharacterCodingException e) {
             throw FunctionArguments.invalidArgument(
                     0, "The file is not UTF-8 text. Use filebase64 to read binary files.");

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
+import org.snakeyaml.engine.v2.schema.Schema;
 
-/** Decodes one YAML 1.2 document into a value. It uses the core schema, as topology files do. */
+/** Decodes one YAML 1.2 document into a value. By default it uses the core schema, as topology files do. */
 final class YamlDecoder {
 
     private int valueCount;
@@ -29,12 +30,16 @@ final class YamlDecoder {
     private YamlDecoder() {}
 
     static Value decode(String yaml) {
+        return decode(yaml, new CoreSchema());
+    }
+
+    static Value decode(String yaml, Schema schema) {
         ValueLimits.checkStringLength(yaml.length());
         try {
             if (yaml.isBlank()) {
                 throw FunctionArguments.invalidArgument(0, "Invalid YAML: the string is empty.");
             }
-            return new YamlDecoder().decode(YamlInput.load(yaml, new CoreSchema()));
+            return new YamlDecoder().decode(YamlInput.load(yaml, schema));
         } catch (YamlInput.NestingTooDeepException e) {
             throw FunctionArguments.invalidArgument(0, "The YAML is " + e.getMessage() + ".");
         } catch (MarkedYamlEngineException e) {
@@ -59,6 +64,7 @@ final class YamlDecoder {
             case Integer number -> number(BigDecimal.valueOf(number));
             case Long number -> number(BigDecimal.valueOf(number));
             case BigInteger number -> number(new BigDecimal(number));
+            case BigDecimal number -> number(number);
             case Double number -> decimal(number);
             case List<?> list -> list(list);
             case Map<?, ?> map -> map(map);
@@ -92,6 +98,13 @@ final class YamlDecoder {
     private Value map(Map<?, ?> map) {
         TreeMap<String, Value> entries = new TreeMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
+            if (entry.getKey() == TerraformYamlSchema.Key.MERGE) {
+                if (!(decode(entry.getValue()) instanceof Entries merged)) {
+                    throw FunctionArguments.invalidArgument(0, "The value of the YAML key \"<<\" must be one mapping.");
+                }
+                entries.putAll(merged.entries());
+                continue;
+            }
             String key = Conversions.toText(decode(entry.getKey()))
                     .orElseThrow(
                             () -> FunctionArguments.invalidArgument(0, "The YAML contains a key that is not a string."))
