@@ -7,7 +7,6 @@ import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.SshSettings;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -51,25 +50,13 @@ public record AcceptHostKey(Address address, String name, Entries settings) impl
         return !knowsMachine && vm.resources().stream().anyMatch(isCreated);
     }
 
-    /**
-     * Returns whether this step has started and not finished. Such a host counts as absent, because nothing on it can be read, and
-     * what the state says of its engine and its node is about its predecessor.
-     */
-    static boolean isUnfinished(ReadContext context, RefreshTarget host, Entries observedOutputs)
-            throws InterruptedException {
-        if (HostOutputs.of(host.outputs()).id().isPresent()
-                || host.stored()
+    /** Returns whether this step has started and not finished. */
+    static boolean isUnfinished(RefreshTarget host) {
+        return HostOutputs.of(host.outputs()).id().isEmpty()
+                && host.stored()
                         .flatMap(BackingVm::of)
                         .filter(BackingVm::acceptsNewHostKey)
-                        .isEmpty()) {
-            return false;
-        }
-        try {
-            context.connectReadOnly(host.address(), Entries.NONE.updatedWith(observedOutputs));
-            return false;
-        } catch (RemoteException _) {
-            return true;
-        }
+                        .isPresent();
     }
 
     /**

@@ -53,7 +53,7 @@ record HostRefresher(MachineIdentity identity) {
             }
             Observed.Present present =
                     observePresent(site, spec, host.get(), target.stored().isPresent(), target);
-            return AcceptHostKey.isUnfinished(context, target, present.outputs())
+            return awaitsFirstContact(context, target, present.outputs())
                     ? new Observed.Absent()
                     : new ChangedAddress(identity).follow(context, target, tag, present);
         } catch (ForeignHost e) {
@@ -63,6 +63,35 @@ record HostRefresher(MachineIdentity identity) {
         } catch (RemoteException e) {
             return unreachable(spec, e);
         }
+    }
+
+    /**
+     * Returns whether a provider's new machine has yet to answer. Such a host counts as absent, because nothing on it can be read,
+     * and what the state says of its engine and its node is about its predecessor.
+     */
+    private static boolean awaitsFirstContact(ReadContext context, RefreshTarget host, Entries outputs)
+            throws InterruptedException {
+        if (!AcceptHostKey.isUnfinished(host) && !hasKeyOfUserData(context, host, outputs)) {
+            return false;
+        }
+        try {
+            context.connectReadOnly(host.address(), Entries.NONE.updatedWith(outputs));
+            return false;
+        } catch (RemoteException _) {
+            return true;
+        }
+    }
+
+    /** skep replaces the key of a {@code cloud_init} before it installs an engine, so such a machine has none. */
+    private static boolean hasKeyOfUserData(ReadContext context, RefreshTarget host, Entries outputs) {
+        return HostKeyStage.of(outputs) == HostKeyStage.FIRST
+                && host.stored()
+                        .filter(stored -> HostSpec.Stored.of(stored).hostKeyReplaced())
+                        .flatMap(BackingVm::of)
+                        .flatMap(BackingVm::cloudInit)
+                        .flatMap(cloudInit -> Values.textOf(context.outputs(cloudInit), "host_key"))
+                        .filter(key -> Values.textOf(outputs, "host_key").equals(Optional.of(key)))
+                        .isPresent();
     }
 
     Optional<Observed> readForImport(ReadContext context, RefreshTarget target, String id) throws InterruptedException {

@@ -135,6 +135,7 @@ public record Components(
         rules.add(new ProviderResourcesAroundHosts());
         rules.add(new PreloadsBeforeServices());
         rules.add(new ImageChecksBeforeRemovals());
+        rules.add(new CutOffNodes());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

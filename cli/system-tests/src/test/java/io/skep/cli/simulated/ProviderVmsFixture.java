@@ -74,7 +74,7 @@ abstract class ProviderVmsFixture {
 
     @BeforeEach
     void createSwarm() throws IOException {
-        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, fate());
         logins = new VmLogins(world);
         Files.writeString(directory.resolve("main.hcl"), TOPOLOGY);
         editFirstTopology();
@@ -84,6 +84,11 @@ abstract class ProviderVmsFixture {
 
     /** Lets a subclass edit the topology before the swarm is created. */
     void editFirstTopology() throws IOException {}
+
+    /** Lets a subclass watch and fail the requests to the machines. */
+    Fate fate() {
+        return Fate.NONE;
+    }
 
     @AfterEach
     void close() {
@@ -121,7 +126,7 @@ abstract class ProviderVmsFixture {
         return new CommandRunner(directory, Map.of(), clock, () -> components).run(args);
     }
 
-    private synchronized void record(String change) {
+    synchronized void record(String change) {
         if (change.equals(failing)) {
             copyDataFiles();
             throw new UserError("The hypervisor is busy.");
@@ -132,7 +137,6 @@ abstract class ProviderVmsFixture {
     /** Applies the topology until the provider fails to make a change. */
     void applyUntilFailureOf(String change) {
         failing = change;
-        filesAtFailure.clear();
         RunResult result = run("apply", "-auto-approve", "-parallelism=1");
         assertThat(result.out() + result.err()).as(change).contains("The hypervisor is busy");
         failing = "";
@@ -141,6 +145,11 @@ abstract class ProviderVmsFixture {
     /** Applies the topology, and leaves the files as they would be after a kill just before the provider makes a change. */
     void applyUntilKilledAt(String change) throws IOException {
         applyUntilFailureOf(change);
+        restoreDataFiles();
+    }
+
+    /** Puts back the files that {@link #copyDataFiles} found. */
+    void restoreDataFiles() throws IOException {
         for (Path file : dataFiles()) {
             Files.delete(file);
         }
@@ -149,7 +158,8 @@ abstract class ProviderVmsFixture {
         }
     }
 
-    private void copyDataFiles() {
+    void copyDataFiles() {
+        filesAtFailure.clear();
         try {
             for (Path file : dataFiles()) {
                 filesAtFailure.put(file, Files.readAllBytes(file));
@@ -185,13 +195,20 @@ abstract class ProviderVmsFixture {
     /** Returns the machines of the first topology that are not active nodes. */
     Set<String> away() {
         Set<String> away = new TreeSet<>(Set.of("alpha", "bravo", "charlie", "delta", "echo"));
+        away.removeAll(active());
+        return away;
+    }
+
+    /** Returns the machines that are active nodes. */
+    Set<String> active() {
+        Set<String> active = new TreeSet<>();
         world.swarms().stream()
                 .flatMap(swarm -> swarm.objects("nodes").stream())
                 .filter(node ->
                         node.path("Spec").path("Availability").asString("").equals("active"))
                 .forEach(node ->
-                        away.remove(node.path("Description").path("Hostname").asString("")));
-        return away;
+                        active.add(node.path("Description").path("Hostname").asString("")));
+        return active;
     }
 
     void edit(String before, String after) throws IOException {

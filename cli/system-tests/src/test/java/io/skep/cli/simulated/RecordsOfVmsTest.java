@@ -75,7 +75,7 @@ class RecordsOfVmsTest extends ProviderVmsFixture {
         apply();
         changes.clear();
         edit("\"one\"", "\"two\"");
-        assertThat(succeed("plan")).contains("Resource names several replaced hosts");
+        assertThat(succeed("plan")).contains("Nodes in service would lose a resource", "depends_on");
         edit("depends_on = [fake_vm.all]", "");
 
         apply();

@@ -92,6 +92,27 @@ class SuccessorKeysTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_successor_with_cloud_init_gets_its_engine_although_it_did_not_answer_the_plan() throws IOException {
+        edit(KNOWN_HOSTS, "cloud_init = cloud_init.all[each.key]");
+        edit("= fake_image.base.id", "= \"two\"\nuser_data = cloud_init.all[each.key].host_key");
+        edit("service \"web\"", """
+                cloud_init "all" { for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"]) }
+                service "web\"""");
+        logins.booting = "delta";
+        assertThat(run("apply", "-auto-approve", "-parallelism=1").out()).contains("does not answer");
+
+        assertThat(succeed("plan", "-full"))
+                .contains("engine.all[\"delta\"] will be created")
+                .doesNotContain("not refreshed");
+        assertThat(run("apply", "-auto-approve", "-parallelism=1").out()).contains("does not answer");
+        assertThat(away()).containsExactly("delta");
+        logins.booting = "";
+        apply();
+
+        assertEachInItsTurn(10);
+    }
+
+    @Test
     void an_accepted_key_outlasts_the_setting_and_the_host() throws IOException {
         edit(KNOWN_HOSTS, ACCEPT);
         succeed("apply", "-auto-approve", "-replace=fake_vm.all[\"echo\"]");

@@ -3,12 +3,17 @@ package io.skep.cli.simulated;
 import io.skep.cli.connection.HostConnections;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +35,9 @@ final class VmLogins implements HostConnections {
     /** The machine that does not answer when its key is to be learned. */
     String silent = "";
 
+    /** The machine that does not answer to the host key of its cloud_init. */
+    String booting = "";
+
     VmLogins(SimulatedWorld world) {
         this.world = world;
     }
@@ -46,7 +54,26 @@ final class VmLogins implements HostConnections {
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return world.connect(host, verified(host, outputs));
+        return replacingHostKey(world.connect(host, verified(host, outputs)));
+    }
+
+    /** Answers the script that replaces the host key of a cloud_init, which the simulated machines do not know. */
+    private static Connection replacingHostKey(Connection machine) {
+        String keys = "ssh-ed25519 " + "A".repeat(68) + "\nssh-ed25519 " + "B".repeat(68) + "\n";
+        InvocationHandler handler = (_, method, arguments) -> {
+            if (arguments != null
+                    && arguments[0] instanceof Command command
+                    && command.line().contains("skep_host_ed25519_key")) {
+                return new CommandResult(0, keys, "");
+            }
+            try {
+                return method.invoke(machine, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (Connection)
+                Proxy.newProxyInstance(Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
     }
 
     @Override
@@ -69,6 +96,13 @@ final class VmLogins implements HostConnections {
             return verified(host, outputs.with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + number)));
         }
         String key = Values.textOf(outputs, "host_key").orElseThrow();
+        if (key.startsWith("ssh-ed25519")) {
+            SimulatedMachine machine = machineAt(host, outputs);
+            if (machine.tag().name().equals(booting)) {
+                throw new RemoteException(host + " does not answer", false);
+            }
+            return outputs.with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + machine.number()));
+        }
         if (!admits.test(Integer.valueOf(key.substring(SimulatedDriver.HOST_KEY_PREFIX.length())), outputs)) {
             throw new RemoteException(host + " rejected the login", false);
         }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose {@code fake_image} and {@code fake_record} are nothing. A new image
+ * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose other types are nothing. A new image
  * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID.
  *
  * @param beforeChange is told of each change to a VM or a record, such as {@code update alpha}, before it is made
@@ -37,9 +37,14 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     private static final ValueSchema SET = ValueSchema.of(Shape.STRING).with(Trait.OPTIONAL);
     private static final ValueSchema COMPUTED = ValueSchema.of(Shape.STRING).with(Trait.COMPUTED);
+    private static final ValueSchema NAMED = ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED));
     private static final Map<String, ValueSchema> TYPES = Map.of(
-            "fake_image", ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED)),
-            "fake_record", ValueSchema.object(Map.of("name", SET, "note", SET, "id", COMPUTED)),
+            "fake_image", NAMED,
+            "fake_record", NAMED,
+            "local_file", NAMED,
+            "fake_eip", NAMED,
+            "fake_eip_association", NAMED,
+            "fake_volume_attachment", NAMED,
             "fake_vm",
                     ValueSchema.object(Map.of(
                             "name",
@@ -86,13 +91,13 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     @Override
     public SortedSet<String> typeNames(boolean data) {
-        return new TreeSet<>(data ? Set.of() : TYPES.keySet());
+        return new TreeSet<>(data ? Set.of("fake_record") : TYPES.keySet());
     }
 
     @Override
     public Optional<TypeSchema> type(String name, boolean data) {
         return Optional.ofNullable(TYPES.get(name))
-                .filter(_ -> !data)
+                .filter(_ -> typeNames(data).contains(name))
                 .map(block -> new TypeSchema(name, 0, block.with(Trait.NESTED)));
     }
 
@@ -123,7 +128,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     @Override
     public Reply readData(TypeSchema type, Value config) {
-        throw new UnsupportedOperationException("this provider has no data sources");
+        return Reply.of(((Entries) config).with("id", Values.text(nameOf(config))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.skep.plans.core.config;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
@@ -110,6 +111,11 @@ public record Topology(
         input.append(category + " " + name + " " + text.length() + "\n")
                 .append(text)
                 .append('\n');
+    }
+
+    /** Returns whether the sources include a Terraform root module, which only {@code terraform_files} makes skep read. */
+    public boolean readsTerraformFiles() {
+        return sources.keySet().stream().anyMatch(file -> !file.contains("/") && SourceRange.isTerraformFile(file));
     }
 
     /** Returns the spec of a resource, which is empty if the topology does not declare it. */

@@ -75,6 +75,11 @@ public interface PlanContext {
         return false;
     }
 
+    /** Returns whether the topology includes a Terraform root module, by {@code terraform_files}. */
+    default boolean readsTerraformFiles() {
+        return false;
+    }
+
     /** Returns the steps of a {@link Deciding.Decision}. */
     default List<Step> decidedSteps(Address address) {
         return List.of();

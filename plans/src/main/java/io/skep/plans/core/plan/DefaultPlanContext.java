@@ -34,6 +34,7 @@ final class DefaultPlanContext implements PlanContext {
     private final SortedSet<Address> addresses;
     private final List<Record> surveys;
     private final Decisions decisions;
+    private final boolean readsTerraformFiles;
     private final PriorDependencies priorDependencies;
     private final RefreshCache facts = new RefreshCache();
     /** Caches the addresses by kind, because types request them once for each of their resources. */
@@ -44,7 +45,9 @@ final class DefaultPlanContext implements PlanContext {
             Map<Address, Entries> specs,
             SortedMap<Address, Change> changes,
             List<Record> surveys,
-            Decisions decisions) {
+            Decisions decisions,
+            boolean readsTerraformFiles) {
+        this.readsTerraformFiles = readsTerraformFiles;
         this.decisions = decisions;
         this.priorDependencies = new PriorDependencies(inputs);
         this.surveys = surveys;
@@ -127,6 +130,11 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public Change change(Address address) {
         return changes.getOrDefault(address, new Change.NoOp(address));
+    }
+
+    @Override
+    public boolean readsTerraformFiles() {
+        return readsTerraformFiles;
     }
 
     @Override

@@ -186,7 +186,12 @@ public final class Planner {
         BlockOwners owners = new BlockOwners(inputs);
         SortedMap<Address, Change> selectedChanges = filterIfPartial(changePlanner.changes(), selected, options);
         DefaultPlanContext context = new DefaultPlanContext(
-                inputs, changePlanner.specs(), selectedChanges, surveys, changePlanner.decisions());
+                inputs,
+                changePlanner.specs(),
+                selectedChanges,
+                surveys,
+                changePlanner.decisions(),
+                topology.readsTerraformFiles());
         UnreachableArchives.warning(inputs, selectedChanges, PreloadedServices.among(surveys))
                 .ifPresent(diagnostics::add);
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);

@@ -3,21 +3,16 @@ package io.skep.plans.core.config.eval;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Lifecycle;
-import io.skep.plans.core.model.OwnResources;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Completes the dependencies and lifecycles of a topology with providers, so that its steps are ordered as Terraform orders them. */
 final class ProviderDependencies {
@@ -30,7 +25,7 @@ final class ProviderDependencies {
                 .isEmpty()) {
             return declared;
         }
-        Topology topology = withoutUnreadVms(declared, stated);
+        Topology topology = OwnHostDependencies.narrow(declared, stated);
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
         // Provider configurations and data sources have no steps as a rule, through which an order could pass.
         resources.replaceAll((address, resource) -> new Resource(
@@ -62,34 +57,6 @@ final class ProviderDependencies {
                                     own.location()));
                 });
         return topology.with(resources).with(directives.withLifecycles(lifecycles));
-    }
-
-    /**
-     * A record that gets one VM's address through a splat, a local value or a module would depend on all VMs, and keep the old
-     * address until the last is replaced. So a resource that reads some hosts' VMs does not wait for the others.
-     */
-    private static Topology withoutUnreadVms(Topology topology, Function<Address, SortedSet<Address>> stated) {
-        Set<Address> vms = OwnResources.ofHosts(topology.resources().values());
-        TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        resources.replaceAll((address, resource) -> {
-            // The validation of a variable becomes a precondition, and may read any VM.
-            if (vms.isEmpty()
-                    || !Kinds.isFromProvider(address.kind())
-                    || !topology.directives().lifecycle(address).preconditions().isEmpty()) {
-                return resource;
-            }
-            Set<Address> read = OpaqueValues.origins(List.of(resource.spec())).stream()
-                    .map(origin -> Address.parse(origin.resource()))
-                    .filter(vms::contains)
-                    .collect(Collectors.toSet());
-            TreeSet<Address> dependencies = new TreeSet<>(resource.dependencies());
-            dependencies.removeIf(vm -> !read.isEmpty()
-                    && vms.contains(vm)
-                    && !read.contains(vm)
-                    && !stated.apply(address).contains(vm));
-            return new Resource(address, resource.spec(), dependencies, resource.location());
-        });
-        return topology.with(resources);
     }
 
     /** Returns a resource's dependencies, and those of each one that is passed through. */
