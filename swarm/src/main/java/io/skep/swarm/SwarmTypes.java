@@ -50,6 +50,7 @@ import io.skep.swarm.rules.NetworkNameWarning;
 import io.skep.swarm.rules.NetworkReplacementWarning;
 import io.skep.swarm.rules.OneManagerEngineAtATime;
 import io.skep.swarm.rules.ProtectIngress;
+import io.skep.swarm.rules.ProviderObjectsInSwarm;
 import io.skep.swarm.rules.RemoveServicesBeforeNodes;
 import io.skep.swarm.rules.RequireManagerUnlock;
 import io.skep.swarm.rules.RequireQuorum;
@@ -133,6 +134,7 @@ public final class SwarmTypes {
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new StartFirstNeedsCapacity(),
+                new ProviderObjectsInSwarm(),
                 new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumeWriters(),

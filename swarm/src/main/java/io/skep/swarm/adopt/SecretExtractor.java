@@ -4,11 +4,13 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,7 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
 public final class SecretExtractor {
@@ -33,6 +37,7 @@ public final class SecretExtractor {
     private static final Pattern HARMLESS =
             Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
 
+    private final Map<String, String> references;
     private final Map<String, String> expressions;
     private final Predicate<String> isKnownSecret;
     private final Predicate<String> isTaken;
@@ -47,6 +52,7 @@ public final class SecretExtractor {
      * @param isTaken whether the topology has a variable of a name
      */
     public SecretExtractor(Map<String, String> references, Predicate<String> isKnownSecret, Predicate<String> isTaken) {
+        this.references = new TreeMap<>(references);
         this.expressions = new HashMap<>(references);
         this.isKnownSecret = isKnownSecret;
         this.isTaken = isTaken;
@@ -93,11 +99,29 @@ public final class SecretExtractor {
                             items.get(index)))
                     .toList());
         } else if (value instanceof Text(String text) && isSecret(name, text)) {
-            String expression = expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text));
-            replaced.add(owner + ": " + name + " is " + expression);
+            String expression = expressions.containsKey(text)
+                    ? expressions.get(text)
+                    : template(text)
+                            .orElseGet(
+                                    () -> expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text)));
+            replaced.add(owner + ": " + name
+                    + (expression.startsWith("\"") ? " is a template with a reference" : " is " + expression));
             return HclBlockWriter.expression(expression);
         }
         return value;
+    }
+
+    /** Returns a text as a template around a secret that the topology has, as for a URL, unless the rest holds another. */
+    private Optional<String> template(String text) {
+        return references.keySet().stream()
+                .filter(known -> text.contains(known) && !isSecret("", text.replace(known, "")))
+                .findFirst()
+                .map(known -> Stream.of(text.split(Pattern.quote(known), -1))
+                        // Before an interpolation, a dollar sign would escape it.
+                        .map(part -> ValuePrinter.quote(part)
+                                .replaceAll("^\"|\"$", "")
+                                .replaceFirst("\\$+$", "\\${\"$0\"}"))
+                        .collect(Collectors.joining("${" + references.get(known) + "}", "\"", "\"")));
     }
 
     private boolean isSecret(String name, String text) {

@@ -12,6 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.AbandonSwarm;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -160,7 +161,12 @@ public final class SwarmPreflight {
     }
 
     private List<Diagnostic> checkUnmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
-        List<String> unmanaged = LeaveSwarm.unmanagedServices(context, manager);
+        List<String> unmanaged = new ArrayList<>(LeaveSwarm.unmanagedServices(context, manager));
+        // The Docker provider removes these first.
+        unmanaged.removeIf(name -> changes.values().stream()
+                .anyMatch(change -> change instanceof Change.Delete delete
+                        && delete.address().is("docker_service")
+                        && delete.before().get("name").equals(Values.text(name))));
         return unmanaged.isEmpty()
                 ? List.of()
                 : List.of(Diagnostic.error(

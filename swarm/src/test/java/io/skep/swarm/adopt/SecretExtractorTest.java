@@ -34,7 +34,9 @@ class SecretExtractorTest {
             APP_KEY          | base64:abc                 | var.web_app_key
             DATABASE_URL     | postgres://ann:x@db/shop   | var.web_database_url
             OPTS             | -Dapi.key=abc              | var.web_opts
-            DSN              | ann:amber7walnut@tcp(db)   | var.web_dsn
+            DSN              | pg://ann:amber7walnut@db   | "pg://ann:${random_password.db.result}@db"
+            PRICE            | "$amber7walnut             | "\\"${"$"}${random_password.db.result}"
+            BOTH             | a=amber7walnut token=abc   | var.web_both
             PW               | amber7walnut               | random_password.db.result
             DB_PASSWORD_FILE | /run/secrets/db            | "/run/secrets/db"
             USE_TOKEN        | true                       | "true"

@@ -52,8 +52,10 @@ public record AdoptReport(SwarmFiles files) {
         List<String> notAdopted = new ArrayList<>(files.live().skipped());
         files.live().members().stream()
                 .filter(member -> member.host().isEmpty())
-                .map(member ->
-                        "node " + member.hostname() + " (" + member.address() + ") is not a host in this topology")
+                .map(member -> "node " + member.hostname() + " (" + member.address() + ") "
+                        + (member.down()
+                                ? "is down. If it is gone for good, run `docker node rm " + member.id() + "`"
+                                : "is not a host in this topology"))
                 .forEach(notAdopted::add);
         resources()
                 .forEach(resource ->

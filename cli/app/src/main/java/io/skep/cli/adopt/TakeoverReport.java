@@ -27,7 +27,7 @@ public final class TakeoverReport {
         notes.addAll(more);
     }
 
-    public void addMatches(VmHostBlocks blocks, List<Address> vms) {
+    public void addMatches(VmHostBlocks blocks, List<Address> vms, List<String> engineSettings) {
         int width = blocks.hosts().values().stream()
                 .mapToInt(match -> match.node().hostname().length())
                 .max()
@@ -53,6 +53,7 @@ public final class TakeoverReport {
             notes.add("These are not hosts, so they change without a drain: " + Wording.list(others, MAX_LISTED) + ".");
         }
         beforeReplacement.addAll(blocks.notes());
+        beforeReplacement.addAll(engineSettings);
     }
 
     public void addSwarm(SwarmFiles files) {

@@ -448,11 +448,13 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             reporter.diagnostics(emptyStateGuard.check(result.plan().orElseThrow()), Sources.NONE);
         }
         result.plan().ifPresent(this::requireKeys);
-        return result.plan().filter(plan -> isClearOfTerraform(plan) && satisfiesPolicies(plan, loaded, result));
+        return isClearOfTerraform(result)
+                ? result.plan().filter(plan -> satisfiesPolicies(plan, loaded, result))
+                : Optional.empty();
     }
 
-    private boolean isClearOfTerraform(Plan plan) {
-        var found = TerraformStateCheck.in(skep.directory(), skep.workspace()).check(plan, () -> store().load());
+    private boolean isClearOfTerraform(PlanResult result) {
+        var found = TerraformStateCheck.in(skep.directory(), skep.workspace()).check(result, () -> store().load());
         reporter.diagnostics(found, Sources.NONE);
         return found.stream().noneMatch(Diagnostic::isError);
     }

@@ -32,6 +32,13 @@ import java.util.stream.Stream;
 public record SkepSettings(SortedMap<String, String> edits, List<String> notes, boolean isNewTopology) {
 
     private static final String FILE = "skep.hcl";
+    private static final Map<String, String> CREDENTIALS = Map.of(
+            "s3",
+            "the AWS environment or a profile",
+            "pg",
+            "PGUSER and PGPASSWORD",
+            "http",
+            "SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD");
     private static final String READ_FILES = "terraform_files = true\n";
 
     /**
@@ -114,7 +121,8 @@ public record SkepSettings(SortedMap<String, String> edits, List<String> notes, 
                 + block.map(found -> "\nstate {\n" + found + "}\n").orElse("") + "}\n";
         String note = block.isPresent()
                 ? "skep's state is in the same " + backend.type() + " backend as Terraform's, beside it. " + FILE
-                        + " has the settings."
+                        + " has the settings, but no credentials: skep takes those from "
+                        + CREDENTIALS.get(backend.type()) + "."
                 : "skep has no " + backend.type()
                         + " backend, so its state is in .skep. To share it, add a state block and run"
                         + " `skep state migrate`.";

@@ -20,6 +20,7 @@ import io.skep.swarm.adopt.AdoptedTopology;
 import io.skep.swarm.adopt.HostBlockEditor;
 import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.adopt.SecretExtractor;
+import io.skep.swarm.document.AdoptedResource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,10 +70,11 @@ public record SwarmFiles(
         Map<String, String> references = new HashMap<>();
         state.resources().forEach((address, stored) -> {
             if (Kinds.isProviderResource(address.kind()) && !address.isDeposed()) {
+                // A secret or a config is imported by its name, and the others by their IDs.
                 ProviderObject.in(stored.outputs())
-                        .filter(_ -> address.kind().startsWith("docker_"))
-                        .flatMap(object -> Conversions.toText(ValueSchema.part(object.value(), "id")))
-                        .ifPresent(id -> owners.put(id.text(), address));
+                        .flatMap(object -> Conversions.toText(ValueSchema.part(
+                                object.value(), address.kind().matches("docker_(secret|config)") ? "name" : "id")))
+                        .ifPresent(id -> owners.put(address.kind() + " " + id.text(), address));
                 generatedSecrets(stored).forEach(references::putIfAbsent);
             }
         });
@@ -83,11 +85,11 @@ public record SwarmFiles(
                         .anyMatch(file -> file.text().matches("(?s).*variable\\s+\"?" + name + "\\b.*")));
         LiveSwarm live = found.withObjects(
                 secrets.extract(found.objects().stream()
-                        .filter(object -> !owners.containsKey(object.id()))
+                        .filter(object -> !owners.containsKey(asProviderObject(object)))
                         .toList()),
                 found.objects().stream()
-                        .filter(object -> owners.containsKey(object.id()))
-                        .map(object -> object.address() + " stays with " + owners.get(object.id()))
+                        .filter(object -> owners.containsKey(asProviderObject(object)))
+                        .map(object -> object.address() + " stays with " + owners.get(asProviderObject(object)))
                         .toList());
         TreeMap<Address, String> imports = new TreeMap<>();
         live.hostBlocks()
@@ -101,6 +103,10 @@ public record SwarmFiles(
                 new HostBlockEditor(live.hostBlocks()).edit(sources),
                 secrets.variables(),
                 secrets.replaced());
+    }
+
+    private static String asProviderObject(AdoptedResource object) {
+        return "docker_" + object.address().kind() + " " + object.id();
     }
 
     /** Returns the reference to each secret that an object generated, by its text. */

@@ -11,12 +11,16 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.daemon.HostSetup;
 import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.adopt.LiveSwarmReader;
 import io.skep.swarm.adopt.SwarmMember;
@@ -28,9 +32,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -144,6 +151,49 @@ public final class SwarmSearch {
                 .toList();
     }
 
+    /** Returns a line for each way in which the engines on VMs are configured, which a successor would lack. It quotes no value. */
+    public List<String> engineSettings(SortedMap<Address, NodeMatch> hosts) throws InterruptedException {
+        List<Address> onVms = hosts.entrySet().stream()
+                .filter(host -> host.getValue().resource().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+        ReadContext reads = reads();
+        List<List<String>> found = FanOut.map(
+                onVms,
+                context.parallelism(),
+                host -> settingsOn(
+                        reads,
+                        Objects.requireNonNull(hosts.get(host)).node().host().orElseThrow()));
+        Map<List<String>, List<Address>> bySettings = new LinkedHashMap<>();
+        IntStream.range(0, onVms.size())
+                .filter(index -> !found.get(index).isEmpty())
+                .forEach(index -> bySettings
+                        .computeIfAbsent(found.get(index), _ -> new ArrayList<>())
+                        .add(onVms.get(index)));
+        return bySettings.entrySet().stream()
+                .map(group ->
+                        "Copy into the engine block what a successor of " + Wording.list(group.getValue(), MAX_LISTED)
+                                + " needs of: " + String.join(", ", group.getKey()) + ".")
+                .toList();
+    }
+
+    private static List<String> settingsOn(ReadContext reads, Address host) throws InterruptedException {
+        try {
+            ReadOnlyConnection connection = reads.connectReadOnly(host);
+            return Stream.concat(
+                            connection
+                                    .download(EngineFiles.DAEMON_JSON)
+                                    .filter(bytes ->
+                                            UserFiles.decodeLeniently(bytes).contains(":"))
+                                    .map(_ -> EngineFiles.DAEMON_JSON)
+                                    .stream(),
+                            HostSetup.read(connection).customFiles().stream())
+                    .toList();
+        } catch (RemoteException e) {
+            return List.of("the engine's settings, which could not be read (" + FailureMessage.of(e) + ")");
+        }
+    }
+
     /** Returns why skep could not log in at an address, if it tried. */
     Optional<String> failureAt(String address) {
         return Optional.ofNullable(failures.get(address));
@@ -209,7 +259,7 @@ public final class SwarmSearch {
     }
 
     private static Address hostAt(String address) {
-        return Address.ofKey(Kinds.HOST, "at", address);
+        return Address.ofKey(Kinds.HOST, "machine", address);
     }
 
     private ReadContext reads() {
@@ -218,7 +268,7 @@ public final class SwarmSearch {
             hosts = hosts.with(ResourceState.settled(
                     hostAt(address),
                     Entries.NONE,
-                    login.endpoint(address, context.directory()).toOutputs(),
+                    login.endpoint(address, context.directory()).toOutputs().with("name", Values.text(address)),
                     new TreeSet<>()));
         }
         return HostAccess.of(context, hosts).readContext();

@@ -96,9 +96,12 @@ public record TakenObjects(TerraformState source, Providers providers) {
         if (!conflicts.isEmpty()) {
             throw new UserError(
                     "skep's state and Terraform's have different objects at " + Wording.list(conflicts, MAX_LISTED)
-                            + ". If skep has replaced them, the Terraform state is stale.",
-                    NextStep.manual("To keep both, give one of each pair another address, with `skep state mv` or"
-                            + " `tofu state mv`. To keep Terraform's, run `skep state rm` for skep's."));
+                            + ". One of the two tools has replaced them since the other had them.",
+                    NextStep.manual(
+                            "If Terraform has, after you went back to it, start afresh: move skep's state and the files that adopt"
+                                    + " wrote out of the way. If skep has, the Terraform state is stale."),
+                    NextStep.manual(
+                            "If they are unrelated, give one of each pair another address, with `skep state mv` or `tofu state mv`."));
         }
         return new State(state.lineage(), state.serial(), topology.name(), resources, state.outputs());
     }

@@ -1,7 +1,8 @@
 package io.skep.plans.provider.terraform;
 
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.NextStep;
@@ -9,7 +10,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.Wording;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,14 +33,16 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
         return new TerraformStateCheck(new TerraformDirectory(directory, workspace.name()), workspace.directory());
     }
 
-    /** Returns the diagnostics for a plan. The state is loaded only if Terraform has one. */
-    public List<Diagnostic> check(Plan plan, Supplier<Optional<State>> stored) {
-        List<Address> created = plan.changes().stream()
+    /** Returns the diagnostics for a plan, or for an attempt at one. The state is loaded only if Terraform has one. */
+    public List<Diagnostic> check(PlanResult planned, Supplier<Optional<State>> stored) {
+        List<Address> created = planned.plan().stream()
+                .flatMap(plan -> plan.changes().stream())
                 .filter(change -> change instanceof Change.Create
                         && Kinds.isProviderResource(change.address().kind()))
                 .map(Change::address)
                 .toList();
-        Supplier<State> state = () -> stored.get().orElseGet(() -> State.empty("", plan.topology()));
+        Supplier<State> state = () ->
+                stored.get().orElseGet(() -> State.empty("", planned.topology().name()));
         TerraformDirectory.BackendBlock backend = terraform.backend();
         Path file = terraform.stateFile(backend);
         Optional<String> text = TerraformDirectory.readIfPresent(file).filter(content -> !content.isBlank());
@@ -57,14 +59,17 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
         } catch (UserError e) {
             return List.of(notTakenOver("skep cannot tell whether it manages what Terraform does. " + e.getMessage()));
         }
-        return theirs.instances().isEmpty() ? List.of() : List.of(compare(theirs, name, state.get(), created, plan));
+        return theirs.instances().isEmpty()
+                ? List.of()
+                : List.of(compare(theirs, name, state.get(), created, planned.topology()));
     }
 
     private static boolean hasObjects(State state) {
         return state.resources().keySet().stream().anyMatch(address -> Kinds.isProviderResource(address.kind()));
     }
 
-    private Diagnostic compare(TerraformState theirs, String name, State state, List<Address> created, Plan plan) {
+    private Diagnostic compare(
+            TerraformState theirs, String name, State state, List<Address> created, Topology topology) {
         Map<Boolean, List<Address>> managed = theirs.instances().stream()
                 .map(TerraformState.Instance::address)
                 .collect(Collectors.partitioningBy(
@@ -79,9 +84,7 @@ public record TerraformStateCheck(TerraformDirectory terraform, Path dataDirecto
             String detail = "This plan creates " + Wording.list(again, MAX_LISTED) + " again: " + name
                     + " has them already, and skep has not taken them over.";
             // A topology that worked beside such a state is not refused. Only a takeover makes skep read these files.
-            boolean readsTerraformFiles = plan.sources().keySet().stream()
-                    .anyMatch(file -> !file.contains("/") && SourceRange.isTerraformFile(file));
-            return readsTerraformFiles
+            return topology.readsTerraformFiles()
                     ? Diagnostic.error("Terraform state not taken over", detail)
                             .with(NextStep.skep("adopt", "-terraform=."))
                     : notTakenOver(detail);

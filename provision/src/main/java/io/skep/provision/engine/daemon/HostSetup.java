@@ -125,6 +125,15 @@ public record HostSetup(Map<String, List<String>> lines) {
                 .toList();
     }
 
+    /** Returns the files under {@code /etc} that add to the engine's unit. */
+    public List<String> customFiles() {
+        return Stream.concat(logicalLines("unit").stream(), logicalLines("variable").stream())
+                .filter(line -> !line.text().isEmpty() && line.file().startsWith("/etc/"))
+                .map(ConfigLine::file)
+                .distinct()
+                .toList();
+    }
+
     /** Returns the engine's masked units. */
     public List<String> maskedUnits() {
         return linesOf("masked");

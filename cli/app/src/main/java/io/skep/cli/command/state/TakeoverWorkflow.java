@@ -168,7 +168,8 @@ record TakeoverWorkflow(
                     new TopologyFiles(skep.context().components().get().blocks(), new ArrayList<>(), new Diagnostics())
                             .readIfPresent(skep.directory()));
             settings.edits().forEach((name, text) -> files.write(name, text, false));
-            report.addNotes(settings.notes());
+            // Opening the state may fail for what these say.
+            settings.notes().forEach(session.reporter()::hint);
             isNewTopology = settings.isNewTopology();
 
             LoadedTopology first = session.readTopology();
@@ -268,8 +269,8 @@ record TakeoverWorkflow(
             Topology topology = plan.result().topology();
             Optional<Address> declared = AdoptWorkflow.firstOfSwarm(topology);
             if (declared.isPresent()) {
-                report.addNotes(List.of(
-                        "The topology declares " + declared.get() + " already, so skep did not look for a swarm."));
+                report.addNotes(List.of("The topology describes a swarm already, with " + declared.get()
+                        + " for one, so skep did not look for a swarm."));
                 return;
             }
             if (topology.resources().keySet().stream().anyMatch(address -> address.is(Kinds.HOST))) {
@@ -315,7 +316,7 @@ record TakeoverWorkflow(
             new GeneratedFiles(session.skep().directory()).requireAbsent(SwarmFiles.HOSTS);
             List<SourceFile> sources = new ArrayList<>(loaded.files());
             sources.addFirst(new SourceFile(SwarmFiles.HOSTS, blocks.text()));
-            report.addMatches(blocks, ObjectAddress.vmsIn(state));
+            report.addMatches(blocks, ObjectAddress.vmsIn(state), search.engineSettings(blocks.hosts()));
             write(SwarmFiles.of(
                     live.get().withHosts(hosts),
                     ids,
