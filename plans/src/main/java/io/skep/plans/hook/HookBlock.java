@@ -80,6 +80,7 @@ public final class HookBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        block.requireKnown(ON, HOSTS, RUN_ON);
         validateCommand(block);
         Entries body = block.body();
         for (String attribute : List.of(ON, HOSTS, RUN_ON)) {

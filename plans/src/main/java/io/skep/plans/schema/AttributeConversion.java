@@ -97,8 +97,8 @@ public final class AttributeConversion {
         if (value instanceof Items && OpaqueValues.containsUnknown(value)) {
             return Optional.of(deferred(value, type)); // The conversion may reorder the list.
         }
-        return value instanceof Value.Nothing
-                ? Optional.of(value)
+        return Values.revealed(value) instanceof Value.Nothing
+                ? Optional.of(Value.NOTHING)
                 : convert(value, type, "the value", range, diagnostics);
     }
 
@@ -278,7 +278,7 @@ public final class AttributeConversion {
         TreeMap<String, Value> converted = new TreeMap<>();
         boolean allValid = true;
         for (var entry : entries.entries().entrySet()) {
-            if (entry.getValue() instanceof Value.Nothing) {
+            if (Values.revealed(entry.getValue()) instanceof Value.Nothing) {
                 continue;
             }
             Optional<Value> convertedValue = convertValue(

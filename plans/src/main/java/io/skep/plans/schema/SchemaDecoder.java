@@ -12,6 +12,7 @@ import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ public final class SchemaDecoder {
             Map<String, Value> values) {
         SourceRange range = attribute.expression().range();
         Optional<Value> value = evaluator.apply(preserveNumberSpelling(attribute.expression(), definition.type()));
-        if (value.isPresent() && value.get() instanceof Value.Nothing) {
+        if (value.isPresent() && Values.revealed(value.get()) instanceof Value.Nothing) {
             if (definition.required()) {
                 diagnostics.error("Missing value", "\"" + prefix + definition.name() + "\" must not be null.", range);
             }

@@ -11,6 +11,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.KnownBadVersion;
@@ -18,6 +19,7 @@ import io.skep.provision.engine.spec.PruneSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Defines the schema of the {@code engine} block inside a host, and of the profiles ({@code engine "small" { ... }})
@@ -58,6 +60,7 @@ public final class EngineBlock implements BlockType {
 
         @Override
         public Resource resource(EvaluatedBlock host, Entries body) {
+            requireKnown(host, name() + ".", body);
             Resource engine = EngineType.resource(
                     host.address(),
                     body,
@@ -71,6 +74,19 @@ public final class EngineBlock implements BlockType {
             return engine;
         }
     };
+
+    /** Refuses the unknown fields that decide what other fields mean, or which steps there are. */
+    private static void requireKnown(EvaluatedBlock block, String prefix, Entries settings) {
+        block.requireKnown(prefix + PruneSpec.BLOCK);
+        if (Stream.of("repository", "archive", "bundle", "script")
+                .anyMatch(nested -> settings.get(nested) instanceof Entries)) {
+            block.requireKnown(prefix + "source");
+        }
+        // Parts of these may be unknown.
+        Stream.of(EngineSpec.PROFILE, "preload")
+                .filter(field -> settings.get(field) instanceof Value.Later)
+                .forEach(field -> block.requireKnown(prefix + field));
+    }
 
     private static Schema settingsWith(Attribute attribute) {
         List<Attribute> attributes = new ArrayList<>(EngineSpec.SCHEMA.attributes());
@@ -100,6 +116,7 @@ public final class EngineBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        requireKnown(block, "", block.body());
         EngineSpecReader.validate(block.body())
                 .forEach(problem -> block.diagnostics()
                         .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));

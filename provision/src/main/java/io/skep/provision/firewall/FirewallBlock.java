@@ -10,6 +10,7 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -103,19 +104,16 @@ public final class FirewallBlock implements NestedBlockType {
                 .map(member -> member.address().as(FirewallType.KIND))
                 .filter(firewall -> resources.get(firewall) != null)
                 .collect(Collectors.toSet());
-        int dataPathPort = TopologyFacts.Swarm.in(resources).dataPathPort();
         for (Resource firewall : firewalls) {
             Address address = firewall.address();
-            Entries spec = firewall.spec().with(MEMBER, Values.bool(memberFirewalls.contains(address)));
-            Resource node = resources.get(address.node());
-            if (node != null) {
-                spec = spec.with(SWARM_PORTS, swarmPorts(node.spec(), dataPathPort));
-            }
-            Value tlsPort = Optional.ofNullable(resources.get(address.engine()))
-                    .flatMap(engine -> EngineSpec.of(engine.spec()).listenAddress())
-                    .<Value>map(listen -> Values.number(listen.port()))
-                    .orElse(Value.NOTHING);
-            resources.put(address, firewall.withSpec(spec.with(TLS_PORT, tlsPort)));
+            Entries ports = Entries.NONE
+                    .with(SWARM_PORTS, swarmPorts(resources, address.node()))
+                    .with(TLS_PORT, tlsPort(resources, address.engine()));
+            TreeSet<Address> dependencies = new TreeSet<>(firewall.dependencies());
+            OpaqueValues.origins(List.of(ports)).forEach(origin -> dependencies.add(Address.parse(origin.resource())));
+            Entries spec =
+                    firewall.spec().overlaidWith(ports).with(MEMBER, Values.bool(memberFirewalls.contains(address)));
+            resources.put(address, new Resource(address, spec, dependencies, firewall.location()));
         }
         if (!memberFirewalls.isEmpty()) {
             members.stream().map(MemberType::resource).forEach(member -> resources.put(member.address(), member));
@@ -178,14 +176,46 @@ public final class FirewallBlock implements NestedBlockType {
     }
 
     /** Workers open the manager port too, so that a promotion needs no change to the firewall. */
-    private static Value swarmPorts(Entries node, int dataPathPort) {
-        String managerPort = TopologyFacts.SwarmNode.of(node)
+    private static Value swarmPorts(SortedMap<Address, Resource> resources, Address address) {
+        Resource node = resources.get(address);
+        if (node == null) {
+            return Value.NOTHING;
+        }
+        String port = TopologyFacts.SwarmNode.of(node.spec())
                 .listenAddr()
                 .map(WITH_PORT::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))
                 .orElse("2377");
-        return Values.texts(List.of(managerPort + "/tcp", "7946/tcp", "7946/udp", dataPathPort + "/udp"));
+        Value manager = ifUnknown(node.spec().get("listen_addr"), "\"${try(regex(port, value)[0], 2377)}/tcp\"")
+                .orElse(Values.text(port + "/tcp"));
+        Value dataPath = Optional.ofNullable(resources.get(Address.of(Kinds.SWARM, "cluster")))
+                .flatMap(swarm -> ifUnknown(swarm.spec().get("data_path_port"), "\"${coalesce(value, 4789)}/udp\""))
+                .orElse(Values.text(TopologyFacts.Swarm.in(resources).dataPathPort() + "/udp"));
+        return new Value.Items(List.of(manager, Values.text("7946/tcp"), Values.text("7946/udp"), dataPath));
+    }
+
+    private static Value tlsPort(SortedMap<Address, Resource> resources, Address address) {
+        Resource engine = resources.get(address);
+        if (engine == null) {
+            return Value.NOTHING;
+        }
+        return ifUnknown(
+                        Values.entriesOf(engine.spec(), EngineSpec.TLS).get(EngineSpec.LISTEN),
+                        "value == null ? null : try(tonumber(regex(port, value)[0]), 2376)")
+                .or(() -> EngineSpec.of(engine.spec()).listenAddress().map(listen -> Values.number(listen.port())))
+                .orElse(Value.NOTHING);
+    }
+
+    /** Returns an expression over a {@code value} that providers give at apply, in which {@code port} finds an address's port. */
+    private static Optional<Value> ifUnknown(Value value, String expression) {
+        return value instanceof Value.Later later && later.origins().stream().allMatch(Value.Origin::isFromProvider)
+                ? Optional.of(new Value.Later(
+                        new Value.Source(
+                                expression,
+                                Entries.NONE.with("value", value).with("port", Values.text("^" + WITH_PORT + "$"))),
+                        later.origins()))
+                : Optional.empty();
     }
 
     private static List<Resource> ofKinds(SortedMap<Address, Resource> resources, Set<String> kinds) {

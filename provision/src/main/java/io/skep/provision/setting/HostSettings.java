@@ -1,6 +1,7 @@
 package io.skep.provision.setting;
 
 import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle;
@@ -43,12 +44,15 @@ public final class HostSettings {
     private final NavigableMap<Address, NavigableMap<Address, Address>> instances = new TreeMap<>();
 
     private final NavigableMap<Address, Resource> resources;
+    private EvaluationStatus evaluation;
 
     private HostSettings(Topology topology, Diagnostics diagnostics) {
         this.topology = topology;
-        this.hosts = new SelectedHosts(topology.resources());
+        this.hosts =
+                new SelectedHosts(topology.resources(), topology.evaluation().unresolved());
         this.diagnostics = diagnostics;
         this.resources = new TreeMap<>(topology.resources());
+        this.evaluation = topology.evaluation();
     }
 
     public static Topology expand(Topology topology, Diagnostics diagnostics) {
@@ -74,7 +78,7 @@ public final class HostSettings {
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
                         : new Resource(address, resource.spec(), dependencies(resource), resource.location()));
-        return topology.with(resources).with(directives(settings));
+        return topology.with(resources).with(directives(settings)).with(evaluation);
     }
 
     private void addInstances(Resource setting) {
@@ -84,6 +88,7 @@ public final class HostSettings {
                 ? ResticSettings.select(setting, hosts, topology.resources())
                 : spec.hosts().map(hosts::matching).orElse(hosts.all());
         spec.hosts().orElse(List.of()).forEach(selector -> warnIfUnmatched(setting, selector));
+        awaitLabels(setting, hosts.awaited(spec.hosts().orElse(List.of())));
         NavigableMap<Address, Address> byHost = new TreeMap<>();
         instances.put(block, byHost);
         // Listing a host must not make the others wait for it.
@@ -99,13 +104,27 @@ public final class HostSettings {
             dependencies.add(host.address());
             OpaqueValues.origins(List.of(values)).stream()
                     .map(origin -> Address.parse(origin.resource()))
-                    .filter(origin -> setting.dependencies().contains(origin))
+                    .filter(origin -> setting.dependencies().contains(origin) || Kinds.isFromProvider(origin.kind()))
                     .forEach(dependencies::add);
             resources.put(address, new Resource(address, values, dependencies, setting.location()));
             byHost.put(host.address(), address);
             if (spec.interruptsEngine()) {
                 resources.computeIfPresent(host.address().engine(), (_, engine) -> restartedFor(engine, address));
             }
+        }
+    }
+
+    /** A host whose label is unknown may have the setting or not, so the block counts as left out, like one with an unknown count. */
+    private void awaitLabels(Resource setting, List<Value> labels) {
+        if (!labels.isEmpty()) {
+            evaluation = evaluation.leavingOut(
+                    setting.address(),
+                    Diagnostic.error(
+                                    "Value not known until apply",
+                                    setting.address() + " (" + setting.location()
+                                            + ") selects its hosts by a label that depends on "
+                                            + OpaqueValues.describeUnknown(new Value.Items(labels)) + ".")
+                            .with(EvaluationStatus.Awaits.of(labels)));
         }
     }
 
@@ -124,13 +143,15 @@ public final class HostSettings {
 
     /** A role may well be vacant. An address or a label that matches nothing is more likely a typo. */
     private void warnIfUnmatched(Resource setting, String selector) {
-        if (!selector.startsWith("role=") && hosts.matching(List.of(selector)).isEmpty()) {
+        if (!selector.startsWith("role=")
+                && hosts.matching(List.of(selector)).isEmpty()
+                && hosts.awaited(List.of(selector)).isEmpty()) {
             List<String> known = hosts.all().stream()
                     .flatMap(host -> Stream.concat(
                             Stream.of(
                                     host.address().block().toString(),
                                     host.address().toString()),
-                            host.labels().entrySet().stream().map(label -> "label=" + label)))
+                            host.knownLabels().entrySet().stream().map(label -> "label=" + label)))
                     .toList();
             diagnostics.add(Diagnostic.warning(
                             "Selector matches no host",

@@ -12,6 +12,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,21 +33,54 @@ final class SelectedHosts {
     static final Entries PLACEHOLDERS = Entries.of(Stream.concat(OUTPUTS.stream(), Stream.of("name", "role", "labels"))
             .collect(Collectors.toMap(name -> name, name -> unknown(ANY_HOST, name))));
 
-    private record Labeled(String role, Map<String, String> labels) {
+    private record Labeled(String role, Value labels) {
         static final SpecReader<Labeled> READER = SpecReader.of(Labeled.class);
     }
 
-    /** A host, with the labels of its engine and its node. The role is empty outside a swarm. */
-    record Candidate(Address address, String name, String role, Map<String, String> labels) {
+    /**
+     * A host, with the labels of its engine and its node. The role is empty outside a swarm.
+     *
+     * @param labels a map, which may be unknown in part or as a whole
+     */
+    record Candidate(Address address, String name, String role, Value labels) {
 
         boolean matches(String selector) {
             String[] parts = selector.split("=", 3);
             return switch (parts.length == 1 ? "" : parts[0]) {
                 case "role" -> parts[1].equals(role);
-                case "label" ->
-                    parts.length == 2 ? labels.containsKey(parts[1]) : parts[2].equals(labels.get(parts[1]));
+                case "label" -> {
+                    Value label = label(parts[1]);
+                    yield parts.length == 2 ? Outline.of(label).notNull() : label.equals(Values.text(parts[2]));
+                }
                 default -> Address.parseReference(Kinds.HOST, selector).includes(address);
             };
+        }
+
+        /** Returns the unknown value, if any, on which it depends whether a selector matches. */
+        Optional<Value> awaited(String selector) {
+            String[] parts = selector.split("=", 3);
+            return Optional.of(selector)
+                    .filter(_ -> selector.startsWith("label=") && !matches(selector))
+                    .map(_ -> label(parts[1]))
+                    .filter(label -> label instanceof Value.Later
+                            && (parts.length == 2 || !Outline.differ(label, Values.text(parts[2]))));
+        }
+
+        /** Returns the labels that are known. */
+        Map<String, String> knownLabels() {
+            Map<String, String> known = new TreeMap<>();
+            if (labels instanceof Entries(var entries)) {
+                entries.forEach((key, value) -> {
+                    if (value instanceof Value.Text(String text)) {
+                        known.put(key, text);
+                    }
+                });
+            }
+            return known;
+        }
+
+        private Value label(String key) {
+            return labels instanceof Entries entries ? entries.get(key) : labels;
         }
 
         /** Returns the value with this host in place of {@code self}, also in the inputs of what is computed later. */
@@ -59,6 +94,9 @@ final class SelectedHosts {
                                     ? new Value.Origin(address.toString(), origin.output())
                                     : origin)
                             .collect(Collectors.toCollection(TreeSet::new));
+                    if (later.origins().contains(new Value.Origin(ANY_HOST, "labels"))) {
+                        origins.addAll(OpaqueValues.origins(List.of(labels)));
+                    }
                     yield new Value.Later(bind(later.source()), origins, later.outline());
                 }
                 case Value.Secret secret -> new Value.Secret(bind(secret.inner()), bind(secret.source()));
@@ -74,7 +112,7 @@ final class SelectedHosts {
             return switch (field) {
                 case "name" -> Values.text(name);
                 case "role" -> Values.text(role);
-                case "labels" -> Values.textEntries(labels);
+                case "labels" -> labels;
                 default -> unknown(address.toString(), field);
             };
         }
@@ -87,13 +125,15 @@ final class SelectedHosts {
 
     private final List<Candidate> candidates;
 
-    SelectedHosts(SortedMap<Address, Resource> resources) {
+    /** Leaves out the hosts whose node or engine is among the blocks that could not be evaluated. */
+    SelectedHosts(SortedMap<Address, Resource> resources, Set<Address> unresolved) {
         candidates = resources.subMap(Address.lowerBound(Kinds.HOST), Address.upperBound(Kinds.HOST)).values().stream()
+                .filter(host -> !unresolved.contains(host.address().node())
+                        && !unresolved.contains(host.address().engine()))
                 .map(host -> {
                     Labeled node = labeled(resources, host.address().node());
-                    Map<String, String> labels = new TreeMap<>(
-                            labeled(resources, host.address().engine()).labels());
-                    labels.putAll(node.labels());
+                    Value labels =
+                            merge(labeled(resources, host.address().engine()).labels(), node.labels());
                     return new Candidate(
                             host.address(), HostOutputs.of(host.spec()).nameOr(host.address()), node.role(), labels);
                 })
@@ -123,16 +163,36 @@ final class SelectedHosts {
                 .toList();
     }
 
-    /** Leaves out sensitive labels, which a selection or {@code self} would give away. */
-    private static Labeled labeled(SortedMap<Address, Resource> resources, Address address) {
-        Resource resource = resources.get(address);
-        return Labeled.READER.read(resource == null ? Entries.NONE : (Entries) withoutSecrets(resource.spec()));
+    /** Returns the unknown values on which it depends which hosts the selectors match. */
+    List<Value> awaited(List<String> selectors) {
+        return candidates.stream()
+                .filter(host -> selectors.stream().noneMatch(host::matches))
+                .flatMap(host -> selectors.stream().flatMap(selector -> host.awaited(selector).stream()))
+                .toList();
     }
 
-    private static Value withoutSecrets(Value value) {
-        return value instanceof Value.Secret
-                ? Value.NOTHING
-                : OpaqueValues.mapElements(value, SelectedHosts::withoutSecrets);
+    private static Labeled labeled(SortedMap<Address, Resource> resources, Address address) {
+        Resource resource = resources.get(address);
+        return Labeled.READER.read(resource == null ? Entries.NONE : (Entries) selectable(resource.spec()));
+    }
+
+    /**
+     * Leaves out sensitive labels, which a selection or {@code self} would give away, and those that take an output of one of skep's
+     * own resources, which stay references in every plan.
+     */
+    private static Value selectable(Value value) {
+        boolean isLeftOut = value instanceof Value.Later later
+                ? !later.origins().stream().allMatch(Value.Origin::isFromProvider)
+                : value instanceof Value.Secret;
+        return isLeftOut ? Value.NOTHING : OpaqueValues.mapElements(value, SelectedHosts::selectable);
+    }
+
+    private static Value merge(Value ofEngine, Value ofNode) {
+        Entries both = Entries.of(Map.of("engine", ofEngine, "node", ofNode));
+        return ofEngine instanceof Value.Later || ofNode instanceof Value.Later
+                ? new Value.Later(new Value.Source("merge(engine, node)", both), OpaqueValues.origins(List.of(both)))
+                : Values.entriesOf(both, "engine")
+                        .updatedWith(Entries.NONE.updatedWith(Values.entriesOf(both, "node")));
     }
 
     private static Value unknown(String host, String output) {

@@ -82,6 +82,10 @@ public final class SettingBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        block.requireKnown("before_engine", "reboot", "absent");
+        if (SettingControls.mayNameEngineUnit(block.body().get("restart"))) {
+            block.requireKnown("restart");
+        }
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
             if (!MAY_BE_SENSITIVE.contains(field) && FutureSecrets.usesSecret(value)) {

@@ -83,11 +83,16 @@ record SettingReadings(Map<Address, HostAnswers> hosts, Map<Address, SettingFact
                             context.ownership()));
         }
 
+        /** Returns whether the fields are known that say what to look at on the host. */
+        static boolean namesSubject(Entries spec) {
+            return Stream.of("path", "name", "device", "type", "size", "match", "after", "before")
+                    .map(spec::get)
+                    .noneMatch(OpaqueValues::containsUnknown);
+        }
+
         private static boolean isReadable(SettingKind kind, RefreshTarget target, Entries spec) {
             return kind.read(target.address(), spec).isReadable(target, spec)
-                    && Stream.of("path", "name", "device", "type", "size")
-                            .map(spec::get)
-                            .noneMatch(OpaqueValues::containsUnknown)
+                    && namesSubject(spec)
                     && (!target.desired().equals(Optional.of(spec))
                             || kind.problems(target.address(), spec).errors().keySet().stream()
                                     .allMatch(field -> field.startsWith(SettingKind.CONTENT)));

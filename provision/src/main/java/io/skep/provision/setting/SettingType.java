@@ -142,6 +142,10 @@ public final class SettingType extends OnHostType implements Diffing {
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         List<Difference> all = new ArrayList<>(differences);
+        // The state has a value that was unknown in its plan as it was written.
+        Entries normalized = kind.normalize(observed);
+        all.removeIf(difference -> difference.before().equals(observed.get(difference.path()))
+                && difference.after().equals(normalized.get(difference.path())));
         if (observed.get(ObservedSetting.CHANGES) instanceof Entries changes) {
             changes.entries().forEach((name, pair) -> {
                 List<Value> values = ((Value.Items) pair).items();

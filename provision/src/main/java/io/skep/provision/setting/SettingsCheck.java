@@ -22,6 +22,8 @@ import io.skep.provision.setting.core.SettingChange.Warning;
 import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingKind.Trait;
+import io.skep.provision.setting.core.SettingObservation;
+import io.skep.provision.setting.kind.FileSetting;
 import io.skep.provision.setting.kind.SettingKinds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -234,14 +236,41 @@ public final class SettingsCheck implements PlanCheck {
                         reason + ".",
                         "To see what the settings would overwrite, plan again when the host responds."));
             }
+            warnIfInNewPublicFile(planned);
             Entries after = context.change(planned.address()) instanceof Change.Update update
                     ? update.after()
                     : planned.values();
             context.survey(SettingReadings.class)
-                    .filter(readings -> readings.desired().containsKey(planned.address()))
+                    // The refresh has read what the block named before the plan made that unknown.
+                    .filter(readings -> readings.desired().containsKey(planned.address())
+                            && SettingReadings.Question.namesSubject(after))
                     .flatMap(_ -> decide(
                             planned, new SettingSteps(planned.kind(), context).configuration(planned.address(), after)))
                     .ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
+        }
+
+        /** The host cannot say yet what mode the file of a line has. */
+        private void warnIfInNewPublicFile(Planned line) {
+            if (!line.address().is("line") || !SettingObservation.isSensitive(line.values())) {
+                return;
+            }
+            for (Planned other : settings) {
+                if (other.setting() instanceof FileSetting file
+                        && file.path().isPresent()
+                        && file.path().equals(line.setting().path())
+                        && context.change(other.address()) instanceof Change.Create
+                        && file.mode()
+                                .orElse(SettingObservation.isSensitive(other.values()) ? "0600" : "0644")
+                                .matches(".*[4-7]")) {
+                    add(
+                            Severity.WARNING,
+                            "Sensitive content is readable by all",
+                            line,
+                            describe(other) + " creates " + file.path().get()
+                                    + " with a mode that lets everyone read it.",
+                            "Set mode = \"0600\" there, or the mode that its readers need.");
+                }
+            }
         }
 
         private void guessAccounts(Planned planned) {

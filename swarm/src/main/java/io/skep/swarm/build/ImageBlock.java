@@ -47,6 +47,7 @@ public final class ImageBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        block.requireKnown(ImageSchema.BUILD_HOST);
         Entries body = block.body();
         for (String key :
                 List.of(ImageSchema.CONTEXT, ImageSchema.DOCKERFILE, ImageSchema.PRELOAD, ImageSchema.PLATFORM)) {

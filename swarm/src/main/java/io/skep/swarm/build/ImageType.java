@@ -301,7 +301,12 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     }
 
     @Override
-    public boolean createsBeforeDestroy() {
+    public boolean createsBeforeDestroy(Entries after) {
+        return true;
+    }
+
+    @Override
+    public boolean isVersioned() {
         return true;
     }
 

@@ -52,6 +52,7 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        block.requireKnown("autolock", "rotate_after_join", "upgrade");
         new SwarmValidator(
                         block.body(),
                         (path, message) -> block.diagnostics()

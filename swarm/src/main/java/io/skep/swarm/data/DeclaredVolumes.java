@@ -159,7 +159,7 @@ public final class DeclaredVolumes {
         List<Resource> volumes = LocalVolumeSpec.mountedBy(fields).stream()
                 .flatMap(name -> Stream.ofNullable(byName.get(name)))
                 .toList();
-        List<Value> unknown = LocalVolumeSpec.unknownSources(fields);
+        List<Value> unknown = new ArrayList<>(LocalVolumeSpec.unknownSources(fields));
         if (volumes.isEmpty() && unknown.isEmpty()) {
             return;
         }
@@ -167,6 +167,10 @@ public final class DeclaredVolumes {
                 fields.rawConstraints() instanceof Value.Nothing ? new Value.Items(List.of()) : fields.rawConstraints();
         if (!volumes.isEmpty()) {
             check(service, fields, volumes);
+        }
+        if (constraints instanceof Value.Later) {
+            volumes.forEach(volume -> unknown.add(volume.spec().get("name")));
+        } else if (!volumes.isEmpty()) {
             List<Value> items = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
             volumes.stream()
                     .map(volume -> LocalVolumeSpec.constraint(
@@ -194,17 +198,17 @@ public final class DeclaredVolumes {
                 .with("gates", Values.textEntries(gates));
         return new Value.Later(
                 new Value.Source(
-                        "concat(own, [for name, gate in gates : gate if contains(sources, name) && !contains(own, gate)])",
+                        "distinct(concat(own == null ? [] : own, [for name, gate in gates : gate if contains(sources, name)]))",
                         captured),
                 OpaqueValues.origins(List.of(captured)));
     }
 
     private void check(Resource service, ServiceSpec fields, List<Resource> volumes) {
-        if (!(fields.rawConstraints() instanceof Value.Items || fields.rawConstraints() instanceof Value.Nothing)) {
+        if (OpaqueValues.isSecret(fields.rawConstraints())) {
             error(
                     "Service cannot be kept with its volume",
                     service,
-                    "mounts a declared volume, but its list of constraints is sensitive or unknown as a whole.",
+                    "mounts a declared volume, but its list of constraints is sensitive as a whole.",
                     "Write the list out, with such values inside it.");
         }
         if (volumes.stream()

@@ -137,6 +137,7 @@ public final class VolumeBlock implements BlockType {
         List<Resource> resources = new ArrayList<>(List.of(
                 new Resource(block.address(), spec, dependencies, block.range().toString())));
         if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
+            block.requireKnown("backup.drill");
             BackupSpec.problems(backup)
                     .forEach((field, problem) ->
                             ClusterBlock.error(block, Kinds.BACKUP + "." + field, "Invalid backup", problem));

@@ -84,6 +84,13 @@ public final class PlacementWarnings implements PlanCheck {
         } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
             return Optional.of(volumes.leftBehindWarning(service, cause(forecast, impact)));
         }
+        if (forecast.hasUnknownMountSource()) {
+            return Optional.of(Diagnostic.warning(
+                            "A mount's source is known only after apply",
+                            "If it changes, " + service + " no longer mounts " + forecast.unmounted()
+                                    + ", whose data then stays on its node, unused.")
+                    .withHint("To find out first, apply the resource that gives the source with -target."));
+        }
         return Optional.of(Diagnostic.warning(
                         "Local volume data will be left behind",
                         service + " no longer mounts " + forecast.unmounted() + ". The data stays on its node, unused.")

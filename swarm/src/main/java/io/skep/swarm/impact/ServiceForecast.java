@@ -255,6 +255,11 @@ final class ServiceForecast {
                 .toList());
     }
 
+    /** Returns whether what is {@link #unmounted} may turn out to be mounted still. */
+    boolean hasUnknownMountSource() {
+        return after.mounts().stream().map(ServiceSpec.Mount::rawSource).anyMatch(OpaqueValues::containsUnknown);
+    }
+
     /** Returns whether a task may start on another node than the one with its data, or stop while others run on. */
     boolean mayLeaveData(List<Effect> effects) {
         if (update.after().isEmpty()) {

@@ -15,6 +15,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The {@code network} resource type: a swarm-scoped network that services on all nodes share.
@@ -122,12 +124,15 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     }
 
     /**
-     * Returns true, because the replacement is created first and services move to it whenever both networks can exist
-     * at once.
+     * The replacement is created first and services move to it whenever both networks can exist at once. That is not certain while a
+     * field is unknown that {@link #coexistenceConflict} reads.
      */
     @Override
-    public boolean createsBeforeDestroy() {
-        return true;
+    public boolean createsBeforeDestroy(Entries after) {
+        return Stream.concat(
+                        AddressPool.of(after).stream().map(AddressPool::rawSubnet),
+                        Stream.of("ingress", "config_from").map(after::get))
+                .noneMatch(OpaqueValues::containsUnknown);
     }
 
     @Override

@@ -142,6 +142,9 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     private static void validateIpv6(
             EvaluatedBlock block, NetworkSpec spec, List<Cidr> subnets, boolean allSubnetsKnown) {
         boolean hasIpv6Subnet = subnets.stream().anyMatch(Cidr::isIpv6);
+        if (hasIpv6Subnet) {
+            block.requireKnown("ipv6");
+        }
 
         if (spec.ipv6() && !hasIpv6Subnet && allSubnetsKnown) {
             reportError(
@@ -171,6 +174,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         if (!spec.ingress()) {
             return;
         }
+        block.requireKnown("driver");
         if (!spec.isKnownOverlay()) {
             reportError(block, "driver", "is an ingress network, which requires the overlay driver.");
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -32,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
  * new object under a new name, updates the services that use it, and then removes the old object.
  */
-public final class ContentType extends SwarmObjectType<SwarmContent> implements Importing, Rehearsable {
+public final class ContentType extends SwarmObjectType<SwarmContent> implements Importing, Diffing, Rehearsable {
     private final ContentKind contentKind;
 
     public ContentType(ContentKind contentKind) {
@@ -113,7 +114,12 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
     }
 
     @Override
-    public boolean createsBeforeDestroy() {
+    public boolean createsBeforeDestroy(Entries after) {
+        return true;
+    }
+
+    @Override
+    public boolean isVersioned() {
         return true;
     }
 

@@ -23,13 +23,19 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
 
     static void validate(EvaluatedBlock block) {
         ServiceValidator validator = new ServiceValidator(block, ServiceSpec.of(block.body()));
+        block.requireKnown(
+                "networks", "network.source", "secret.source", "config.source", "privileges.credential_spec.config");
         validator.checkMode();
+
         validator.checkSchedule();
         validator.checkImageAndConstraints();
         validator.checkHostPorts();
     }
 
     private void checkMode() {
+        if (spec.maxConcurrent().isPresent() || spec.schedule().isPresent()) {
+            block.requireKnown("mode");
+        }
         if (spec.maxConcurrent().isPresent() && spec.mode() != ServiceMode.REPLICATED_JOB) {
             error(
                     "max_concurrent",

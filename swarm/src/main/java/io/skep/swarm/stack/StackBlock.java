@@ -129,6 +129,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
+        block.requireKnown("profiles", "build", "build_host");
         Value environment = block.body().get("environment");
         if (!(environment instanceof Value.Secret(Entries plain, var _))
                 || loadsWith(block, environment)

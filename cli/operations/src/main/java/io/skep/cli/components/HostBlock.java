@@ -131,6 +131,7 @@ final class HostBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock declared) {
+        declared.requireKnown("name", "swarm.role", "swarm.exclusive");
         EvaluatedBlock hostBlock = BackingVm.withoutOtherVms(declared);
         List<Resource> resources = new ArrayList<>();
         resources.add(simulated ? HostType.simulatedResource(hostBlock) : HostType.resource(hostBlock));

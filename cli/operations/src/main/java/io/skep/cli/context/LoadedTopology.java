@@ -64,7 +64,11 @@ public record LoadedTopology(
                 .filter(_ -> !problems.hasErrors())
                 .map(declared -> declared.map(each -> derive(each, skep, components, reader)));
         topology.ifPresentOrElse(
-                found -> found.evaluation().diagnostics().forEach(problems::add),
+                // What a derivation awaits, the plan may well know.
+                found -> found.evaluation().diagnostics().stream()
+                        .filter(diagnostic ->
+                                EvaluationStatus.Awaits.in(diagnostic).findAny().isEmpty())
+                        .forEach(problems::add),
                 () -> new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.empty()));
         List<Diagnostic> shown = problems.list();
         topology = topology.filter(_ -> !problems.hasErrors())
@@ -86,7 +90,7 @@ public record LoadedTopology(
         Diagnostics found = new Diagnostics();
         Topology topology = components.withDerivedConfiguration(declared, found);
         new TopologySecrets(skep.context()).learn(reader.sensitiveValues(), Optional.of(topology));
-        EvaluationStatus evaluation = declared.evaluation();
+        EvaluationStatus evaluation = topology.evaluation();
         return evaluation.isComplete()
                 ? topology.with(evaluation.withDiagnostics(
                         Stream.concat(evaluation.diagnostics().stream(), found.list().stream())

@@ -53,7 +53,8 @@ public final class SandboxTopologyAdapter {
                         directives.outputPreconditions(),
                         directives.blocks(),
                         directives.generators(),
-                        List.of()));
+                        List.of(),
+                        directives.formerMoves()));
     }
 
     private Resource prepareResource(Resource resource) {

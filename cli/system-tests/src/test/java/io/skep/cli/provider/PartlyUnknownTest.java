@@ -163,7 +163,7 @@ class PartlyUnknownTest {
                 """);
 
         assertThat(project.run(1, "plan", "-target=host.w", "-replace=host.w"))
-                .contains("cannot be planned without this block");
+                .contains("apply -target=terraform_data.late");
         assertThat(project.run(0, "drain", "w")).contains("Blocks left out", "hook.balancer");
         project.run(0, "activate", "w");
         assertThat(project.run(0, "status")).contains("Blocks left out");
@@ -331,11 +331,10 @@ class PartlyUnknownTest {
     @Test
     void a_command_whose_arguments_turn_out_sensitive_is_not_run() throws IOException {
         project.write(HOSTS + """
-                resource "random_password" "a" { length = 12 }
-                resource "random_password" "b" { length = 12 }
+                resource "terraform_data" "b" {}
                 command "c" {
                   check = ["false"]
-                  run   = ["echo", "${nonsensitive(random_password.a.result)} ${random_password.b.result}"]
+                  run   = ["echo", "id ${sensitive(terraform_data.b.id)}"]
                 }
                 """);
 

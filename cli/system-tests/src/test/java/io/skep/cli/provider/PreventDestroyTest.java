@@ -89,6 +89,36 @@ class PreventDestroyTest {
     }
 
     @Test
+    void a_block_that_is_renamed_as_its_module_instance_goes_away_still_protects() throws IOException {
+        String call = "module \"m\" {\nsource = \"./inner\"\ncount = %d\n}\n";
+        String renamed = """
+                %s
+                moved {
+                  from = fake_object.old
+                  to   = fake_object.between
+                }
+                moved {
+                  from = fake_object.between
+                  to   = fake_object.a
+                }
+                """;
+        project.write("inner/main.hcl", object().replace("\"a\" {", "\"old\" {"))
+                .write(call.formatted(2))
+                .apply();
+
+        project.write("inner/main.hcl", renamed.formatted(object(PROTECTED)));
+        assertThat(refused(call.formatted(1))).contains("destroy module.m[1].fake_object.old,");
+        assertThat(refused(call.formatted(0))).contains("destroy module.m[0].fake_object.old,");
+
+        project.write(
+                "inner/main.hcl",
+                renamed.formatted(object("provisioner \"local-exec\" {\nwhen = destroy\ncommand = \"true\"\n}")));
+        assertThat(project.run(1, "plan")).contains("does not support provisioners");
+        assertThat(project.write("inner/main.hcl", renamed.formatted(object())).apply())
+                .contains("2 destroyed");
+    }
+
+    @Test
     void deleting_the_block_ends_the_protection() throws IOException {
         project.write("inner/main.hcl", object(PROTECTED))
                 .write(object("count = 2", PROTECTED) + block("module \"m\"", "source = \"./inner\"", "count = 1"))

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param imports the imports by target address
  * @param blocks the blocks that set {@code prevent_destroy} or generate resources. A resource belongs to the first that claims it.
  * @param generators for each generated resource, the block instance that declares it
+ * @param formerMoves the {@code moved} blocks of modules, for the instances that there no longer are
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -30,7 +31,8 @@ public record Directives(
         List<Check> outputPreconditions,
         List<DeclaredBlock> blocks,
         SortedMap<Address, Address> generators,
-        List<Provisioner> provisioners) {
+        List<Provisioner> provisioners,
+        List<FormerMove> formerMoves) {
 
     /** The directives of a topology that declares none. */
     public static final Directives NONE =
@@ -45,6 +47,7 @@ public record Directives(
         outputPreconditions = List.copyOf(outputPreconditions);
         blocks = List.copyOf(blocks);
         provisioners = List.copyOf(provisioners);
+        formerMoves = List.copyOf(formerMoves);
         generators = Collections.unmodifiableSortedMap(new TreeMap<>(generators));
     }
 
@@ -56,7 +59,17 @@ public record Directives(
             SortedMap<Address, Import> imports,
             List<Check> checks,
             List<Check> outputPreconditions) {
-        this(lifecycles, moves, removals, imports, checks, outputPreconditions, List.of(), new TreeMap<>(), List.of());
+        this(
+                lifecycles,
+                moves,
+                removals,
+                imports,
+                checks,
+                outputPreconditions,
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                List.of());
     }
 
     /**
@@ -64,6 +77,14 @@ public record Directives(
      * recreating it.
      */
     public record Move(Address from, Address to, String location) {}
+
+    /**
+     * A {@code moved} block in any instance of a module. It moves nothing, but says which block now stands for an object.
+     *
+     * @param module the module. Where a key is missing, it stands for every instance.
+     * @param move has addresses relative to that module
+     */
+    public record FormerMove(Address module, Move move) {}
 
     /**
      * A {@code removed} block: a resource or module is no longer in the configuration. {@code destroy} determines
@@ -121,12 +142,30 @@ public record Directives(
     /** Returns a copy with other imports. */
     public Directives withImports(SortedMap<Address, Import> others) {
         return new Directives(
-                lifecycles, moves, removals, others, checks, outputPreconditions, blocks, generators, provisioners);
+                lifecycles,
+                moves,
+                removals,
+                others,
+                checks,
+                outputPreconditions,
+                blocks,
+                generators,
+                provisioners,
+                formerMoves);
     }
 
     /** Returns a copy with other lifecycles. */
     public Directives withLifecycles(SortedMap<Address, Lifecycle> others) {
         return new Directives(
-                others, moves, removals, imports, checks, outputPreconditions, blocks, generators, provisioners);
+                others,
+                moves,
+                removals,
+                imports,
+                checks,
+                outputPreconditions,
+                blocks,
+                generators,
+                provisioners,
+                formerMoves);
     }
 }

@@ -1,12 +1,17 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /**
  * An evaluated block, or one instance of it, that conforms to its schema. Defaults are filled in and values are
@@ -32,6 +37,46 @@ public record EvaluatedBlock(
     /** Returns a copy that reports to other diagnostics. */
     public EvaluatedBlock withDiagnostics(Diagnostics others) {
         return new EvaluatedBlock(address, body, sourceRanges, dependencies, range, others, files);
+    }
+
+    /** Returns the value at one of the paths of {@link #sourceRanges}. */
+    public Value valueAt(String path) {
+        Value value = body;
+        for (String step : path.replace("]", "").split("[.\\[]", -1)) {
+            value = switch (value) {
+                case Entries entries -> entries.get(step);
+                case Value.Items(var items)
+                when step.matches("\\d+") && Integer.parseInt(step) < items.size() -> items.get(Integer.parseInt(step));
+                default -> value;
+            };
+        }
+        return value;
+    }
+
+    /**
+     * Refuses the fields that wait for a provider's value. It is for those that decide which resources or steps there are, where a
+     * reader would take an unknown value for an unset one. Evaluation then asks the plan, and names the {@code -target} if need be.
+     *
+     * @param fields paths without indexes, such as {@code mount.type}. That of a nested block stands for all its fields.
+     */
+    public void requireKnown(String... fields) {
+        if (!OpaqueValues.containsUnknown(body)) {
+            return;
+        }
+        sourceRanges.forEach((path, location) -> {
+            String field = path.replaceAll("\\[\\d+]", "") + ".";
+            if (Stream.of(fields).anyMatch(required -> field.startsWith(required + "."))
+                    && sourceRanges.subMap(path + ".", path + "/").isEmpty()
+                    && OpaqueValues.origins(List.of(valueAt(path))).stream().anyMatch(Value.Origin::isFromProvider)) {
+                diagnostics.add(Diagnostic.error(
+                                "Value not known until apply",
+                                "skep needs \"" + path + "\" of " + address.block()
+                                        + " when it plans, but it depends on "
+                                        + OpaqueValues.describeUnknown(valueAt(path)) + ".",
+                                location)
+                        .with(EvaluationStatus.Awaits.of(List.of(valueAt(path)))));
+            }
+        });
     }
 
     /** Returns a copy with other values. */

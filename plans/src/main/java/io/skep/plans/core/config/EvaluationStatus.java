@@ -1,7 +1,9 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.SortedSet;
@@ -9,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * How a topology depends on the values that a plan knows. A reference to a resource stays a {@link Value.Later} in a spec, for the
@@ -32,7 +35,29 @@ public record EvaluationStatus(
     });
 
     /** Marks the error of a block whose instances depend on what these resources get only at apply. */
-    public record Awaits(List<String> resources) implements Diagnostic.Extra {}
+    public record Awaits(List<String> resources) implements Diagnostic.Extra {
+        /** Returns the mark for the resources on which the unknown parts of these values depend. */
+        public static Awaits of(List<Value> values) {
+            return new Awaits(OpaqueValues.origins(values).stream()
+                    .map(Value.Origin::resource)
+                    .distinct()
+                    .toList());
+        }
+
+        /** Returns the resources that a diagnostic is marked with. */
+        public static Stream<String> in(Diagnostic diagnostic) {
+            return diagnostic.extras().stream()
+                    .flatMap(extra -> extra instanceof Awaits awaits ? awaits.resources.stream() : Stream.empty());
+        }
+
+        /** Returns the commands that make the values known, and then apply the rest. */
+        public List<NextStep> nextSteps() {
+            return List.of(
+                    NextStep.skep(
+                            "apply", resources.stream().map("-target="::concat).toList()),
+                    NextStep.skep("apply"));
+        }
+    }
 
     /** Returns whether the evaluation depends on any value of a resource. */
     public boolean asked() {
@@ -41,6 +66,14 @@ public record EvaluationStatus(
 
     public boolean isComplete() {
         return unresolved.isEmpty() && diagnostics.stream().noneMatch(Diagnostic::isError);
+    }
+
+    /** Returns a copy in which a block is incomplete, for the reason that the error gives. */
+    public EvaluationStatus leavingOut(Address block, Diagnostic error) {
+        SortedSet<Address> blocks = new TreeSet<>(unresolved);
+        blocks.add(block);
+        return new EvaluationStatus(
+                blocks, Stream.concat(diagnostics.stream(), Stream.of(error)).toList(), isCurrent, again);
     }
 
     public EvaluationStatus withDiagnostics(List<Diagnostic> others) {

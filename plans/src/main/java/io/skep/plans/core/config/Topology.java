@@ -72,7 +72,7 @@ public record Topology(
     public Topology map(UnaryOperator<Topology> change) {
         Topology changed = change.apply(this);
         return changed.with(new EvaluationStatus(
-                evaluation.unresolved(),
+                changed.evaluation.unresolved(),
                 changed.evaluation.diagnostics(),
                 evaluation.isCurrent(),
                 values -> evaluation.again().apply(values).map(change)));

@@ -18,7 +18,8 @@ public final class Provisioners {
                                 || (provisioner.atDestroy()
                                         ? change instanceof Change.Delete
                                         : change instanceof Change.Create))
-                        .filter(change -> provisioner.block().includes(change.address()))
+                        .filter(change -> FormerAddresses.of(change.address(), directives).stream()
+                                .anyMatch(provisioner.block()::includes))
                         .limit(1)
                         .map(change -> Diagnostic.error(
                                         "Unsupported Terraform feature",

@@ -139,6 +139,11 @@ public final class Capabilities {
             return false;
         }
 
+        /** Returns whether a replacement only adds a version and loses nothing, so that a value which may change is reason enough. */
+        default boolean isVersioned() {
+            return false;
+        }
+
         /** Returns whether an object that exists but is not in the state is planned as an update, which shows its differences. */
         default boolean updatesExisting() {
             return false;
@@ -182,7 +187,7 @@ public final class Capabilities {
          * Returns whether a replacement is create-before-destroy by default, provided that {@link #coexistenceConflict} reports no
          * conflict.
          */
-        default boolean createsBeforeDestroy() {
+        default boolean createsBeforeDestroy(Entries after) {
             return false;
         }
     }

@@ -3,6 +3,7 @@ package io.skep.plans.core.plan;
 import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.Removals;
+import io.skep.plans.core.diff.UncertainReplacement;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Naming;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -302,6 +303,13 @@ final class ChangePlanner {
         if (!differences.isEmpty()) {
             differences.addAll(IgnoreChanges.overwritten(inputs, address, spec, values, deferredValues::unmask));
         }
+        Optional<Diagnostic> uncertain = UncertainReplacement.check(resource, differences, changes)
+                .filter(_ -> !Diffing.of(type).isVersioned()
+                        && requestedReplacement(address, lifecycle).isEmpty());
+        if (uncertain.isPresent()) {
+            diagnostics.put(address, uncertain.get());
+            return new Change.NoOp(address);
+        }
         Optional<Change.Cause> cause = forcesReplacement
                 ? Optional.of(Change.Cause.DIFFERENCES)
                 : differences.stream().anyMatch(Difference::forcesReplacement)
@@ -309,7 +317,7 @@ final class ChangePlanner {
                         : requestedReplacement(address, lifecycle);
         if (cause.isPresent()) {
             boolean createBeforeDestroy = lifecycle.createBeforeDestroy()
-                    || (Naming.of(type).createsBeforeDestroy()
+                    || (Naming.of(type).createsBeforeDestroy(spec)
                             && cause.get() != Change.Cause.NEEDS
                             && Naming.of(type)
                                     .coexistenceConflict(address, values, spec)

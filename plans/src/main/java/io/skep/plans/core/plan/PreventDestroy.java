@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.DeclaredBlock;
+import io.skep.plans.core.diff.FormerAddresses;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Condition;
@@ -39,9 +40,10 @@ record PreventDestroy(
         Lifecycle own = inputs.directives().lifecycle(address);
         return refusal(address, address, own.preventDestroy(), own.location())
                 .or(() -> inUnreadableModule(address))
-                .or(() -> owners.claims(address).stream()
-                        .filter(claim -> claim.block().type().isMain(address)
-                                || isTakenFrom(claim.instance(), address, selected))
+                .or(() -> FormerAddresses.of(address, inputs.directives()).stream()
+                        .flatMap(alias -> owners.claims(alias).stream()
+                                .filter(claim -> claim.block().type().isMain(alias)
+                                        || isTakenFrom(claim.instance(), address, selected)))
                         .flatMap(claim -> refusal(
                                 address,
                                 claim.instance(),

@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan;
 
 import io.skep.plans.core.config.EvaluationStatus;
+import io.skep.plans.core.config.EvaluationStatus.Awaits;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.failure.NextStep;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,42 +53,33 @@ record UnresolvedBlocks(EvaluationStatus evaluation, PlanInputs inputs) {
                     "Topology not evaluated",
                     "These need the values of a plan: " + Wording.list(List.copyOf(evaluation.unresolved()), 5) + "."));
         }
-        List<String> targets = evaluation.diagnostics().stream()
-                .flatMap(UnresolvedBlocks::awaited)
-                .distinct()
-                .map(resource -> "-target=" + resource)
-                .toList();
+        Awaits awaited = new Awaits(
+                evaluation.diagnostics().stream().flatMap(Awaits::in).distinct().toList());
         Optional<Address> blocked = selected.stream()
                 .filter(address ->
                         !inputs.options().targets().isEmpty() && mayDependOnMissing(address, changes.get(address)))
                 .findFirst();
-        if (blocked.isPresent() && onlyAwaitsValues()) {
-            NextStep advice = NextStep.manual(
-                    "The change of " + blocked.get()
-                            + " cannot be planned without this block. Give it a value that is known, apply, and then undo that edit.");
-            return evaluation.diagnostics().stream()
-                    .map(diagnostic -> diagnostic.isError() ? diagnostic.with(advice) : diagnostic)
-                    .toList();
-        }
+        // Only if the values themselves need the blocked change does no order of applies help.
+        List<NextStep> advice = blocked.isPresent() && onlyAwaitsValues() && isTargeted(awaited)
+                ? List.of(NextStep.manual("The change of " + blocked.get()
+                        + " cannot be planned while blocks are left out. Give each expression above a value that is known,"
+                        + " apply, and then undo that edit."))
+                : awaited.nextSteps();
         return evaluation.diagnostics().stream()
-                .map(diagnostic -> awaited(diagnostic).findAny().isEmpty()
-                        ? diagnostic
-                        : diagnostic.with(NextStep.skep("apply", targets), NextStep.skep("apply")))
+                .map(diagnostic -> Awaits.in(diagnostic).findAny().isEmpty() ? diagnostic : diagnostic.with(advice))
                 .toList();
+    }
+
+    /** Returns whether the plan targets nothing but awaited resources. */
+    private boolean isTargeted(Awaits awaited) {
+        return awaited.resources().containsAll(inputs.options().targets());
     }
 
     /** Returns whether the evaluation failed only for want of values. If the plan has errors, they are the likely cause. */
     boolean onlyAwaitsValues() {
         return evaluation.diagnostics().stream()
                 .filter(Diagnostic::isError)
-                .allMatch(error -> awaited(error).findAny().isPresent());
-    }
-
-    private static Stream<String> awaited(Diagnostic diagnostic) {
-        return diagnostic.extras().stream()
-                .flatMap(extra -> extra instanceof EvaluationStatus.Awaits(List<String> resources)
-                        ? resources.stream()
-                        : Stream.empty());
+                .allMatch(error -> Awaits.in(error).findAny().isPresent());
     }
 
     private boolean staysClear(SortedSet<Address> selected, Map<Address, Change> changes) {

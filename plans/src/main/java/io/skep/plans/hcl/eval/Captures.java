@@ -6,6 +6,7 @@ import io.skep.plans.hcl.syntax.Expression.FunctionCall;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -39,8 +40,29 @@ final class Captures {
     }
 
     static Source captureSource(Evaluator evaluator, Expression node, Scope scope) {
-        Captures captures = new Captures(evaluator, scope);
+        return captureSource(evaluator, node, scope, ReferenceFinder.scan(node));
+    }
+
+    /** Returns the source of an unknown value, which says so if every secret in it passes through {@code nonsensitive}. */
+    static Source captureUnknown(Evaluator evaluator, Expression node, Scope scope) {
         ReferenceFinder finder = ReferenceFinder.scan(node);
+        Source source = captureSource(evaluator, node, scope, finder);
+        if (!finder.mayDiscloseAll() || !FutureSecrets.isOrWillBeSecret(source.captured())) {
+            return source;
+        }
+        Captures undisclosed = new Captures(evaluator, scope);
+        try {
+            finder.undisclosedReferences().forEach(undisclosed::capture);
+        } catch (EvaluationFailure _) {
+            return source; // It is the argument of a file-reading call in a branch that is not taken.
+        }
+        return FutureSecrets.isOrWillBeSecret(undisclosed.captured.toEntries())
+                ? source
+                : FutureSecrets.disclosed(source);
+    }
+
+    private static Source captureSource(Evaluator evaluator, Expression node, Scope scope, ReferenceFinder finder) {
+        Captures captures = new Captures(evaluator, scope);
         finder.references().forEach(captures::capture);
         finder.fileReadingCalls().forEach(captures::captureCall);
         finder.providerCalls().forEach(captures::captureProvider);

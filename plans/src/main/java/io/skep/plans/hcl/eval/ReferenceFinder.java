@@ -69,11 +69,17 @@ public final class ReferenceFinder {
         record Key(Expression expression) implements PathStep {}
     }
 
+    private static final Set<String> SECRET_FUNCTIONS = Set.of("sensitive", "environment", "program");
+
     private final List<Reference> references = new ArrayList<>();
     private final List<FunctionCall> fileReadingCalls = new ArrayList<>();
     private final List<FunctionCall> providerCalls = new ArrayList<>();
 
+    private final List<Reference> undisclosedReferences = new ArrayList<>();
     private int tryDepth;
+    private int nonsensitiveDepth;
+    private boolean discloses;
+    private boolean makesSecret;
 
     private ReferenceFinder() {}
 
@@ -102,6 +108,16 @@ public final class ReferenceFinder {
 
     List<FunctionCall> providerCalls() {
         return providerCalls;
+    }
+
+    /** Returns whether the expression calls {@code nonsensitive}, and outside such calls no function that makes a secret. */
+    boolean mayDiscloseAll() {
+        return discloses && !makesSecret;
+    }
+
+    /** Returns the references that are outside every call of {@code nonsensitive}. */
+    List<Reference> undisclosedReferences() {
+        return undisclosedReferences;
     }
 
     private void walk(Expression expression, Set<String> boundNames, boolean inSensitive) {
@@ -148,6 +164,10 @@ public final class ReferenceFinder {
             providerCalls.add(call);
         }
         int previousCount = references.size();
+        boolean isNonsensitive = name.equals("nonsensitive");
+        discloses |= isNonsensitive;
+        makesSecret |= nonsensitiveDepth == 0 && SECRET_FUNCTIONS.contains(name);
+        nonsensitiveDepth += isNonsensitive ? 1 : 0;
         tryDepth += isTryOrCan ? 1 : 0;
         if (name.equals("templatefile") && call.arguments().size() == 2) {
             walkCall(TemplateCalls.toFileCall(call), boundNames, sensitive);
@@ -156,6 +176,7 @@ public final class ReferenceFinder {
             call.arguments().forEach(argument -> walk(argument, boundNames, sensitive));
         }
         tryDepth -= isTryOrCan ? 1 : 0;
+        nonsensitiveDepth -= isNonsensitive ? 1 : 0;
         if (Functions.readsOutside(name)
                 && !sensitive
                 && call.arguments().stream().allMatch(argument -> usesNoBoundName(argument, boundNames))) {
@@ -240,6 +261,9 @@ public final class ReferenceFinder {
             Collections.reverse(path);
             references.add(
                     new Reference(root, List.copyOf(path), inSensitive, tryDepth > 0, node, traversal, boundNames));
+            if (nonsensitiveDepth == 0) {
+                undisclosedReferences.add(references.getLast());
+            }
         }
     }
 

@@ -111,7 +111,7 @@ final class StrictEvaluation {
 
     Later defer(Expression node, Scope scope, List<Value> operands, Outline outline) {
         Later later = new Later(
-                Captures.captureSource(evaluator, node, scope),
+                Captures.captureUnknown(evaluator, node, scope),
                 OpaqueValues.origins(operands),
                 evaluator.isReevaluating() ? outline.asPlanned() : outline);
         if (!evaluator.isReevaluating()) {

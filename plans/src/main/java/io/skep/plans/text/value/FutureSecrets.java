@@ -17,6 +17,9 @@ public final class FutureSecrets {
     /** The source expression of a marked value. Stored in plans and states. */
     public static final String MARKED = "skep::future_secret(value)";
 
+    /** The key of the captured value that says that an unknown value discloses all its secrets. Stored in plans and states. */
+    private static final String DISCLOSED = "skep::disclosed";
+
     private static final Secret MARK = new Secret(Values.text(""), new Source("\"\"", Entries.NONE));
 
     private FutureSecrets() {}
@@ -29,6 +32,17 @@ public final class FutureSecrets {
                         later.origins(),
                         later.outline())
                 : value;
+    }
+
+    /** Returns the source of an unknown value that will not be sensitive, although it captures secrets. */
+    public static Source disclosed(Source source) {
+        return new Source(source.expression(), source.captured().with(DISCLOSED, Values.bool(true)));
+    }
+
+    /** Returns the captured values that can make a value sensitive. */
+    private static Entries undisclosed(Later later) {
+        Entries captured = later.source().captured();
+        return captured.entries().containsKey(DISCLOSED) ? Entries.NONE : captured;
     }
 
     /** Returns whether a value is {@link OpaqueValues#UNKNOWN} with the mark. */
@@ -60,8 +74,7 @@ public final class FutureSecrets {
                         && visited.add(later)
                         && (later.source().expression().equals(MARKED)
                                 ? used.containsAll(later.origins())
-                                : !later.source().expression().contains("nonsensitive(")
-                                        && usesMarked(later.source().captured(), used, visited)));
+                                : usesMarked(undisclosed(later), used, visited)));
     }
 
     private static boolean hasUnmarkedSecret(Value value, Set<Value> visited) {
@@ -69,14 +82,14 @@ public final class FutureSecrets {
                 .anyMatch(leaf -> leaf instanceof Later later
                         ? visited.add(later)
                                 && !later.source().expression().equals(MARKED)
-                                && hasUnmarkedSecret(later.source().captured(), visited)
+                                && hasUnmarkedSecret(undisclosed(later), visited)
                         : OpaqueValues.isSecret(leaf));
     }
 
     private static boolean hasSecret(Value value, Set<Value> visited) {
         return OpaqueValues.leaves(value)
                 .anyMatch(leaf -> leaf instanceof Later later
-                        ? visited.add(later) && hasSecret(later.source().captured(), visited)
+                        ? visited.add(later) && hasSecret(undisclosed(later), visited)
                         : OpaqueValues.isSecret(leaf));
     }
 }

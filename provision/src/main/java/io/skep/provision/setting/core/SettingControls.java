@@ -10,7 +10,11 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,6 +78,14 @@ public record SettingControls(
 
     public static boolean isEngineUnit(String name) {
         return ENGINE_UNITS.contains(unit(name));
+    }
+
+    /** Returns whether an unknown part of a list of units may turn out to be one of the engine's. */
+    public static boolean mayNameEngineUnit(Value units) {
+        return OpaqueValues.leaves(units)
+                .filter(Value.Later.class::isInstance)
+                .anyMatch(
+                        unknown -> ENGINE_UNITS.stream().anyMatch(unit -> !Outline.differ(unknown, Values.text(unit))));
     }
 
     public Address hostAddress() {

@@ -5,6 +5,7 @@ import static io.skep.provision.setting.core.SettingKind.CONTENT_BASE64;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -55,10 +56,7 @@ public final class SettingObservation {
 
     /** Also finds a secret that is an input of a value that is not known yet. */
     public static boolean isSensitive(Value value) {
-        return OpaqueValues.containsSecret(value)
-                || OpaqueValues.leaves(value)
-                        .anyMatch(leaf -> leaf instanceof Value.Later later
-                                && isSensitive(later.source().captured()));
+        return FutureSecrets.isOrWillBeSecret(value);
     }
 
     /** Returns the content in a spec, if it is known and valid. */

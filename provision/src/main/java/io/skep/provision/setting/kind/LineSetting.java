@@ -8,10 +8,8 @@ import static io.skep.provision.setting.core.SettingKind.TEXT;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.hcl.codec.RegexSize;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -120,12 +118,6 @@ record LineSetting(
     @Override
     public String script() {
         return SettingScript.load(LineSetting.class, "line.sh");
-    }
-
-    @Override
-    public boolean isReadable(RefreshTarget target, Entries spec) {
-        return subject().isPresent()
-                && Stream.of("after", "before").map(spec::get).noneMatch(OpaqueValues::containsUnknown);
     }
 
     @Override

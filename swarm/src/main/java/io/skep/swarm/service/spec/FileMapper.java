@@ -56,8 +56,15 @@ final class FileMapper {
         String name = file.source().isEmpty()
                 ? ""
                 : Address.parseReference(kind.keyword(), file.source()).name();
-        return block.with("target", Values.text(file.target().orElse(kind == ContentKind.SECRET ? name : "/" + name)))
+        Entries normalized = block.with(
+                        "target", Values.text(file.target().orElse(kind == ContentKind.SECRET ? name : "/" + name)))
                 .with("mode", Values.text(formatOctal(Integer.parseInt(file.mode(), 8))));
+        for (String field : List.of("target", "mode")) {
+            if (block.get(field) instanceof Value.Later unknown) {
+                normalized = normalized.with(field, unknown);
+            }
+        }
+        return normalized;
     }
 
     /**

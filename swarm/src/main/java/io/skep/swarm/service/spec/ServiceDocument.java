@@ -2,6 +2,7 @@ package io.skep.swarm.service.spec;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -46,7 +47,7 @@ public final class ServiceDocument {
     /** Shortens each ulimit with equal soft and hard limits to a single number. */
     private static Entries normalizeUlimits(Entries body) {
         TreeMap<String, String> limits = new TreeMap<>(ServiceSpec.of(body).ulimits());
-        if (limits.isEmpty()) {
+        if (limits.isEmpty() || OpaqueValues.containsUnknown(body.get("ulimits"))) {
             return body;
         }
         limits.replaceAll((_, amounts) -> ListCodec.shortenLimit(amounts));

@@ -221,6 +221,7 @@ public record ServiceSpec(
     /** Returns the networks that the service refers to. */
     public List<Address> networks() {
         return networkReferences().stream()
+                .filter(reference -> !reference.isEmpty()) // It is unknown until apply.
                 .map(reference -> Address.parseReference(Kinds.NETWORK, reference))
                 .toList();
     }

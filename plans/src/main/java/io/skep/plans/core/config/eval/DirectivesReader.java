@@ -57,7 +57,8 @@ final class DirectivesReader {
                 SortedMap<Address, Lifecycle> lifecycles,
                 List<DeclaredBlock> blocks,
                 SortedMap<Address, Address> generators,
-                List<Directives.Provisioner> provisioners) {
+                List<Directives.Provisioner> provisioners,
+                List<Directives.FormerMove> formerMoves) {
             return new Directives(
                     lifecycles,
                     moves,
@@ -67,7 +68,8 @@ final class DirectivesReader {
                     outputPreconditions,
                     blocks,
                     generators,
-                    provisioners);
+                    provisioners,
+                    formerMoves);
         }
     }
 
@@ -115,6 +117,12 @@ final class DirectivesReader {
                     () -> collector.checks.add(new Check(
                             location.qualify(name), new ConditionReader(evaluation).readAll(block, "assert", scope))));
         });
+    }
+
+    /** Reads only the {@code moved} blocks, and returns the moves collected so far. */
+    List<Move> readMoves(List<Block> blocks) {
+        read(blocks.stream().filter(block -> block.type().equals("moved")).toList(), new TreeMap<>(), new TreeMap<>());
+        return collector.moves;
     }
 
     private void readOutputPreconditions(String name, Block block) {

@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 public final class ExpressionResolver {
 
     private static final String VARIABLE_PREFIX = "var.";
-    private static final String INSTANCE_REGEX = "[\\w-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?";
+    private static final String INSTANCE_REGEX = "[\\w~-]+(?:\\[(?:\"(?:[^\"\\\\]|\\\\.)*\"|\\d+)])?";
     private static final Pattern OUTPUT_REFERENCE = Pattern.compile(
             "((?:module\\." + INSTANCE_REGEX + "\\.)*(?:data\\.)?[\\w-]+\\." + INSTANCE_REGEX + ")\\.([\\w-]+)");
 

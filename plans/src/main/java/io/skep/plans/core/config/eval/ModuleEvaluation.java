@@ -47,6 +47,7 @@ final class ModuleEvaluation {
             ModuleDirectories directories,
             Optional<ProviderCatalog> catalog,
             List<Directives.Provisioner> provisioners,
+            List<Directives.FormerMove> formerMoves,
             EvaluationState evaluation) {}
 
     private final SharedContext shared;
@@ -76,7 +77,7 @@ final class ModuleEvaluation {
         this.variables = new Variables(declarations.variables(), variableValues, location, evaluation);
         this.dependsOn = new DependsOn(blocks, modules, location, this::scope, evaluation);
         this.ephemerals = new EphemeralBlocks(declarations.ephemerals(), location, this::scope, evaluation);
-        LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(), this::instances);
+        LifecycleReader lifecycleReader = new LifecycleReader(evaluation, addressReader(location), this::instances);
         BiFunction<BlockType, Block, BlockInstances> instantiate = (type, block) ->
                 new BlockInstances(type, block, location, this::scope, evaluation, dependsOn, lifecycleReader);
         this.providers =
@@ -138,6 +139,7 @@ final class ModuleEvaluation {
                 shared.directories(),
                 Optional.empty(),
                 shared.provisioners(),
+                shared.formerMoves(),
                 evaluation.quiet());
         return new ModuleEvaluation(quiet, childLocation, childDeclarations, variableValues, Optional.empty());
     }
@@ -166,6 +168,17 @@ final class ModuleEvaluation {
                 .forEach(blocksByName -> blocksByName
                         .values()
                         .forEach(block -> shared.provisioners().addAll(block.provisioners())));
+        if (!withInstances) {
+            new DirectivesReader(
+                            evaluation,
+                            addressReader(ModuleLocation.ROOT),
+                            scope,
+                            location,
+                            new DirectivesReader.DirectiveCollector())
+                    .readMoves(declarations.directives())
+                    .forEach(move ->
+                            shared.formerMoves().add(new Directives.FormerMove(Address.parse(location.path()), move)));
+        }
         modules.values().forEach(calls -> declared.addAll(calls.declaredBlocks(withInstances)));
         return declared;
     }
@@ -180,14 +193,14 @@ final class ModuleEvaluation {
         modules.values().forEach(calls -> calls.modules().forEach(module -> module.assemble(assembly)));
         providers.assemble(assembly);
         evaluatedOutputs();
-        new DirectivesReader(evaluation, addressReader(), scope, location, assembly.collector())
+        new DirectivesReader(evaluation, addressReader(location), scope, location, assembly.collector())
                 .read(declarations.directives(), declarations.checks(), declarations.outputs());
     }
 
-    private AddressReader addressReader() {
+    private AddressReader addressReader(ModuleLocation base) {
         TreeMap<String, BlockType> byName = new TreeMap<>();
         shared.types().forEach(type -> byName.put(type.name(), type));
-        return new AddressReader(byName, location, evaluation);
+        return new AddressReader(byName, base, evaluation);
     }
 
     private List<Address> instances(Address blockAddress) {

@@ -4,7 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
-import io.skep.plans.core.config.EvaluationStatus;
+import io.skep.plans.core.config.EvaluationStatus.Awaits;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
@@ -18,6 +18,8 @@ import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.AttributeConversion;
+import io.skep.plans.schema.Nested;
+import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -115,8 +117,11 @@ final class ResourceAssembly {
     }
 
     /** Returns the collected directives, including the lifecycles of the resources. */
-    Directives directives(List<DeclaredBlock> blocks, List<Directives.Provisioner> provisioners) {
-        return collector.toDirectives(lifecycles, blocks, generators, provisioners);
+    Directives directives(
+            List<DeclaredBlock> blocks,
+            List<Directives.Provisioner> provisioners,
+            List<Directives.FormerMove> formerMoves) {
+        return collector.toDirectives(lifecycles, blocks, generators, provisioners, formerMoves);
     }
 
     /**
@@ -203,34 +208,44 @@ final class ResourceAssembly {
 
     /** Returns whether there are errors, and all are about attributes with unknown parts, which the plan may well know. */
     private static boolean refusesUnknown(BlockInstance instance, Diagnostics diagnostics) {
-        return diagnostics.hasErrors()
-                && diagnostics.list().stream()
-                        .filter(Diagnostic::isError)
-                        .allMatch(error -> error.subject()
-                                .filter(subject -> instance.unknown().stream().anyMatch(subject::contains))
-                                .isPresent());
+        return !awaiting(diagnostics).isEmpty()
+                || (diagnostics.hasErrors()
+                        && diagnostics.list().stream()
+                                .filter(Diagnostic::isError)
+                                .allMatch(error -> error.subject()
+                                        .filter(subject ->
+                                                instance.unknown().stream().anyMatch(subject::contains))
+                                        .isPresent()));
+    }
+
+    /** Returns the errors of {@link EvaluatedBlock#requireKnown}. The block's other errors may only follow from those. */
+    private static List<Diagnostic> awaiting(Diagnostics diagnostics) {
+        return diagnostics.list().stream()
+                .filter(diagnostic -> Awaits.in(diagnostic).findAny().isPresent())
+                .toList();
     }
 
     /** Reports what a block awaits if it refuses only values that the plan does not know either. */
     private void awaitIfUnknown(EvaluatedBlock block) {
+        List<Diagnostic> awaiting = awaiting(block.diagnostics());
+        if (!awaiting.isEmpty()) {
+            awaiting.forEach(evaluation::report);
+            throw new Unresolved();
+        }
         List<Diagnostic> errors =
                 block.diagnostics().list().stream().filter(Diagnostic::isError).toList();
-        List<List<String>> awaited = errors.stream()
-                .map(error -> OpaqueValues.origins(block.sourceRanges().entrySet().stream()
-                                .filter(attribute -> error.subject()
-                                        .filter(attribute.getValue()::contains)
-                                        .isPresent())
-                                .map(attribute ->
-                                        block.body().get(attribute.getKey().split("[.\\[]", 2)[0]))
-                                .toList())
-                        .stream()
-                        .map(Value.Origin::resource)
-                        .distinct()
-                        .toList())
+        List<Awaits> awaited = errors.stream()
+                .map(error -> Awaits.of(block.sourceRanges().entrySet().stream()
+                        .filter(attribute -> error.subject()
+                                .filter(attribute.getValue()::contains)
+                                .isPresent())
+                        .map(attribute -> block.valueAt(attribute.getKey()))
+                        .toList()))
                 .toList();
-        if (!errors.isEmpty() && awaited.stream().noneMatch(List::isEmpty)) {
+        if (!errors.isEmpty()
+                && awaited.stream().noneMatch(awaits -> awaits.resources().isEmpty())) {
             for (int index = 0; index < errors.size(); index++) {
-                evaluation.report(errors.get(index).with(new EvaluationStatus.Awaits(awaited.get(index))));
+                evaluation.report(errors.get(index).with(awaited.get(index)));
             }
             throw new Unresolved();
         }
@@ -241,7 +256,7 @@ final class ResourceAssembly {
         try {
             values.replaceAll((name, value) -> type.keepsReferences(name)
                     ? value
-                    : planned(type, name, value, block.sourceRanges().getOrDefault(name, block.range())));
+                    : planned(type.schema(), name, value, block.sourceRanges().getOrDefault(name, block.range())));
         } catch (EvaluationFailure failure) {
             failure.diagnostics().forEach(evaluation::report);
             throw new Unresolved();
@@ -250,13 +265,20 @@ final class ResourceAssembly {
     }
 
     /** An unknown value may turn out to be a reference to a block, which only its conversion makes a name. */
-    private Value planned(BlockType type, String name, Value value, SourceRange range) {
+    private Value planned(Schema schema, String name, Value value, SourceRange range) {
+        Optional<Nested> nested =
+                schema.block(name).filter(block -> block.labelled().isEmpty());
+        if (nested.isPresent() && value instanceof Entries(var entries)) {
+            TreeMap<String, Value> fields = new TreeMap<>(entries);
+            fields.replaceAll((field, inner) -> planned(nested.get().schema(), field, inner, range));
+            return Entries.NONE.updatedWith(new Entries(fields));
+        } else if (nested.isPresent()) {
+            return OpaqueValues.mapElements(value, item -> planned(schema, name, item, range));
+        }
         Value known = evaluation.planned(value, range);
         Diagnostics problems = new Diagnostics();
-        return type.schema()
-                .attribute(name)
-                .filter(_ -> value instanceof Value.Later
-                        && !(known instanceof Value.Nothing || known instanceof Value.Later))
+        return schema.attribute(name)
+                .filter(_ -> !known.equals(value) && !(known instanceof Value.Nothing || known instanceof Value.Later))
                 .map(attribute -> AttributeConversion.convert(known, attribute.type(), name, range, problems)
                         .orElseThrow(() -> new EvaluationFailure(problems.list())))
                 .orElse(known);

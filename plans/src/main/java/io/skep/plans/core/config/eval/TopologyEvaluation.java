@@ -46,6 +46,7 @@ public final class TopologyEvaluation {
     private final ModuleDirectories moduleDirectories;
     private final Diagnostics diagnostics;
     private final List<Directives.Provisioner> provisioners = new ArrayList<>();
+    private final List<Directives.FormerMove> formerMoves = new ArrayList<>();
     private final PlannedValues planned;
     private final Evaluator evaluator;
     private final EvaluationState evaluation;
@@ -75,7 +76,7 @@ public final class TopologyEvaluation {
         this.evaluation = new EvaluationState(evaluator, diagnostics, planned);
         this.root = new ModuleEvaluation(
                 new ModuleEvaluation.SharedContext(
-                        directory, workspace, types, moduleDirectories, catalog, provisioners, evaluation),
+                        directory, workspace, types, moduleDirectories, catalog, provisioners, formerMoves, evaluation),
                 ModuleLocation.ROOT,
                 declarations,
                 variableValues,
@@ -99,7 +100,8 @@ public final class TopologyEvaluation {
                 root.declaredBlocks(true).stream()
                         .sorted(DeclaredBlock.BY_PRECEDENCE)
                         .toList(),
-                provisioners);
+                provisioners,
+                formerMoves);
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
         SortedMap<String, String> sourceTexts = new TreeMap<>(files.sources());
         Stream.concat(sources.stream(), moduleDirectories.sources().stream())

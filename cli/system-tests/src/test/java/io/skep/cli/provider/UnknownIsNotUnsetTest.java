@@ -1,0 +1,245 @@
+package io.skep.cli.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.components.Components;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What skep's own blocks do with a value that the plan does not know. {@code UnknownFieldsTest} tries every field. */
+class UnknownIsNotUnsetTest {
+    private static final String TARGET = "-target=terraform_data.site";
+    private static final String SITE = """
+            variable "revision" { default = 1 }
+            variable "generation" { default = 1 }
+            resource "terraform_data" "site" {
+              input = { zone = "a", role = "manager", subnet = "10.9.0.0/24", revision = var.revision }
+              triggers_replace = var.generation
+            }
+            locals { site = terraform_data.site.output }
+            """;
+
+    private ProviderProject project;
+
+    @BeforeEach
+    void createProject(@TempDir Path directory) {
+        project = new ProviderProject(directory, Components.real());
+    }
+
+    private ProviderProject write(String swarm, String blocks) throws IOException {
+        return project.write(SITE + """
+                host "w" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm {
+                    %s
+                  }
+                }
+                """.formatted(swarm) + blocks);
+    }
+
+    private ProviderProject write(String blocks) throws IOException {
+        return write("role = \"manager\"\nlabels = { zone = local.site.zone }", blocks);
+    }
+
+    private void assertTargetResolvesEachRevision() {
+        for (String revision : new String[] {"-var=revision=1", "-var=revision=2"}) {
+            assertThat(project.run(1, "plan", revision)).contains(TARGET).containsOnlyOnce("Error");
+            project.apply(revision, TARGET);
+            assertThat(project.apply(revision)).doesNotContain("will be destroyed", "Warning");
+            assertThat(project.run(0, "state", "list")).contains("user.ops[\"w\"]");
+        }
+    }
+
+    @Test
+    void a_selector_waits_for_an_unknown_label() throws IOException {
+        write("user \"ops\" { hosts = [\"label=zone=a\"] }");
+
+        assertThat(project.run(0, "validate")).contains("Blocks left out").doesNotContain("matches no host");
+        assertTargetResolvesEachRevision();
+    }
+
+    @Test
+    void no_target_is_advised_if_the_value_needs_a_change_that_it_holds_up() throws IOException {
+        write("").apply();
+        write("""
+                resource "terraform_data" "late" { input = host.w.address }
+                hook "balancer" {
+                  count = length(terraform_data.late.output)
+                  on    = ["before_drain"]
+                  local = ["true"]
+                }
+                """);
+
+        assertThat(project.run(1, "plan", "-target=terraform_data.late", "-replace=host.w"))
+                .contains("cannot be planned while blocks are left out");
+    }
+
+    @Test
+    void a_role_must_be_known() throws IOException {
+        write("role = local.site.role", "user \"ops\" { hosts = [\"role=manager\"] }");
+
+        assertTargetResolvesEachRevision();
+    }
+
+    @Test
+    void unknown_hosts_name_the_target_in_a_block_that_uses_self() throws IOException {
+        write("""
+                user "ops" { hosts = ["label=zone=${local.site.zone}"] }
+                file "role" {
+                  hosts   = [local.site.zone == "a" ? "host.w" : "host.x"]
+                  path    = "/etc/role"
+                  content = "${self.role}"
+                }
+                """);
+
+        assertThat(project.run(1, "plan")).contains(TARGET).doesNotContain("self~");
+    }
+
+    @Test
+    void self_has_the_labels_that_are_unknown() throws IOException {
+        write("""
+                file "zone" {
+                  path    = "/etc/zone"
+                  content = lookup(self.labels, "zone", "none")
+                }
+                """);
+
+        assertThat(project.apply()).containsPattern("content += \\(known after apply");
+        project.assertNoChanges();
+        project.apply("-var=revision=2");
+        project.run(0, "plan", "-detailed-exitcode", "-var=revision=2");
+    }
+
+    @Test
+    void only_a_new_object_replaces_what_its_values_name() throws IOException {
+        write("""
+                user "ops" { name = "ops-${local.site.zone}" }
+                file "zone" {
+                  path    = "/etc/${local.site.zone}"
+                  content = ""
+                }
+                network "back" { subnet = local.site.subnet }
+                service "web" {
+                  image    = "web:1"
+                  networks = [network.back]
+                }
+                """).apply();
+
+        assertThat(project.run(1, "plan", "-var=revision=2"))
+                .contains("user.ops (", "file.zone (", "network.back (", "may stay the same", TARGET);
+        assertThat(project.apply("-var=generation=2")).contains("network.back must be replaced");
+        project.run(0, "plan", "-detailed-exitcode", "-var=generation=2");
+    }
+
+    @Test
+    void a_trigger_replaces_whatever_the_values_turn_out_to_be() throws IOException {
+        write("""
+                network "back" {
+                  subnet = local.site.subnet
+                  lifecycle { replace_triggered_by = [terraform_data.site] }
+                }
+                """).apply();
+
+        assertThat(project.apply("-var=revision=2")).contains(" 1 destroyed");
+    }
+
+    @Test
+    void a_mount_with_an_unknown_source_is_not_called_gone() throws IOException {
+        write("""
+                service "db" {
+                  image = "db:1"
+                  mount {
+                    source = "data-${local.site.zone}"
+                    target = "/data"
+                  }
+                }
+                """).apply();
+
+        assertThat(project.run(0, "plan", "-var=revision=2"))
+                .contains("If it changes, service.db")
+                .doesNotContain("will be left behind");
+    }
+
+    @Test
+    void a_network_that_an_unknown_value_chooses_is_attached_once_that_is_known() throws IOException {
+        write("""
+                network "a" {}
+                network "b" {}
+                service "web" {
+                  image    = "web:1"
+                  networks = [[network.a][length(local.site.zone) - 1]]
+                  network { source = [network.b][length(local.site.zone) - 1] }
+                }
+                """);
+
+        assertThat(project.run(1, "plan")).contains(TARGET);
+        project.apply(TARGET);
+        assertThat(project.apply()).containsPattern("networks += \\[\"a\"]").contains("source = \"b\"");
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_null_that_is_sensitive_leaves_a_variable_unset() throws IOException {
+        project.write("compose.yaml", "services: { web: { image: 'web:1', environment: { A: '${N:-unset}' } } }");
+        write("""
+                stack "shop" {
+                  compose     = "compose.yaml"
+                  environment = { N = sensitive(terraform_data.site.id) != "" ? null : "x" }
+                }
+                """).apply();
+
+        project.assertNoChanges();
+    }
+
+    @Test
+    void nonsensitive_discloses_only_its_own_argument() throws IOException {
+        String command = """
+                locals { secret = sensitive(terraform_data.site.id) }
+                command "c" {
+                  check = ["true"]
+                  run   = ["echo", "${nonsensitive(local.secret)}-%s"]
+                }
+                """;
+
+        write(command.formatted("x")).run(0, "plan");
+        assertThat(write(command.formatted("${local.secret}")).run(1, "plan")).contains("cannot be sensitive");
+    }
+
+    @Test
+    void disclosed_content_is_shown_while_the_next_is_unknown() throws IOException {
+        write("""
+                locals { secret = sensitive(local.site.subnet) }
+                file "public" {
+                  path    = "/etc/public"
+                  content = "is ${nonsensitive(length(local.secret))}"
+                }
+                """).apply();
+
+        assertThat(project.run(0, "plan", "-var=revision=2")).contains("\"is 11\" -> (known after apply)");
+    }
+
+    @Test
+    void a_secret_line_in_a_new_public_file_gets_a_warning() throws IOException {
+        String blocks = """
+                file "ini" {
+                  path        = "/etc/app.ini"
+                  content     = ""
+                  create_only = true
+                  mode        = %s
+                }
+                line "password" {
+                  path    = "/etc/app.ini"
+                  match   = "^pw="
+                  content = "pw=${local.secret}"
+                }
+                locals { secret = sensitive(terraform_data.site.id) }
+                """;
+
+        assertThat(write(blocks.formatted("null")).run(0, "plan")).contains("readable by all");
+        assertThat(write(blocks.formatted("\"0640\"")).run(0, "plan")).doesNotContain("readable by all");
+    }
+}
