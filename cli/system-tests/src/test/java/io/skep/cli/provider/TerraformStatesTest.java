@@ -1,5 +1,6 @@
 package io.skep.cli.provider;
 
+import io.skep.plans.text.value.Values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.CommandRunner;
@@ -18,7 +19,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValuePrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,9 @@ class TerraformStatesTest {
         return """
                 {%s"mode": "managed", "type": "%s", "name": "%s", "provider": "provider[\\"%s\\"]", "instances": [%s]}
                 """.formatted(
-                        parsed.module().isEmpty() ? "" : "\"module\": " + ValuePrinter.quote(parsed.module()) + ",",
+                        parsed.module().isEmpty()
+                                ? ""
+                                : "\"module\": " + JsonEncoder.encode(Values.text(parsed.module())) + ",",
                         parsed.kind(),
                         parsed.name(),
                         provider.contains("/") ? provider : "registry.terraform.io/hashicorp/" + provider,
@@ -114,7 +116,7 @@ class TerraformStatesTest {
                 password("[{\"type\": \"get_attr\", \"value\": \"result\"}]"),
                 resource(
                         "random",
-                        "module.team[\"a b\"].random_pet.name",
+                        "module.team[\"a $${b}\"].random_pet.name",
                         pet("calm-otter", "\"index_key\": 0, \"private\": \"e30=\",")),
                 resource("terraform.io/builtin/terraform", "terraform_data.hook", """
                         {"schema_version": 0, "attributes": {"id": "one", "input": null, "output": null,
@@ -130,10 +132,10 @@ class TerraformStatesTest {
                         resource "random_password" "db" { length = var.length }
                         module "team" {
                           source   = "./team"
-                          for_each = toset(["a b"])
+                          for_each = toset(["a $${b}"])
                         }
-                        resource "terraform_data" "hook" { triggers_replace = tolist(module.team["a b"].names) }
-                        output "names" { value = tolist(module.team["a b"].names) }
+                        resource "terraform_data" "hook" { triggers_replace = tolist(module.team["a $${b}"].names) }
+                        output "names" { value = tolist(module.team["a $${b}"].names) }
                         """);
 
         assertThat(project.run(0, "adopt", ADOPT))
@@ -151,7 +153,7 @@ class TerraformStatesTest {
         assertThat(at(back, "resources/0/instances/0/sensitive_attributes")).contains("\"result\"");
         assertThat(at(back, "resources/1"))
                 .contains(
-                        "\"module\":\"module.team[\\\"a b\\\"]\"",
+                        "\"module\":\"module.team[\\\"a $${b}\\\"]\"",
                         "\"index_key\":0",
                         "registry.terraform.io/hashicorp/random");
         assertThat(at(back, "resources/2/instances/0/dependencies")).isEqualTo("[\"module.team.random_pet.name\"]");

@@ -79,7 +79,7 @@ public record TerraformExport(State state, Optional<TakeoverRecord> origin) {
                                 new Items(instances.stream()
                                         .<Value>map(this::instance)
                                         .toList())))
-                .with("module", block.module().isEmpty() ? Value.NOTHING : Values.text(block.module()));
+                .with("module", block.module().isEmpty() ? Value.NOTHING : Values.text(TerraformState.moduleOf(block)));
     }
 
     private String providerOf(ProviderObject object) {

@@ -3,13 +3,18 @@ package io.skep.plans.provider.terraform;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.codec.OperandException;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +37,7 @@ public record TerraformState(
 
     static final long VERSION = 4;
 
+    private static final Pattern QUOTED_KEY = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"");
     private static final Pattern PROVIDER = Pattern.compile(
             "(?:(?<module>.*)\\.)?provider(?:\\[\"(?<source>[^\"]+)\"]|\\.(?<name>[\\w-]+))(?:\\.(?<alias>[\\w-]+))?(?:\\[.*])?");
 
@@ -133,7 +139,7 @@ public record TerraformState(
                 continue;
             }
             Address block = Address.parse(Values.textOf(resource, "module")
-                            .map(module -> module + ".")
+                            .map(module -> unescapeKeys(module) + ".")
                             .orElse("")
                     + Values.textOf(resource, "type").orElseThrow() + "."
                     + Values.textOf(resource, "name").orElseThrow());
@@ -166,6 +172,29 @@ public record TerraformState(
                 (Entries) OpaqueValues.mapElements(
                         Values.entriesOf(document, "outputs"),
                         output -> output instanceof Entries entries ? entries.with("value", Value.NOTHING) : output));
+    }
+
+    /** Terraform writes a module's keys as HCL strings, with more escapes than an address has. */
+    private static String unescapeKeys(String module) {
+        return QUOTED_KEY
+                .matcher(module)
+                .replaceAll(key -> Matcher.quoteReplacement(
+                        HclSyntax.parseExpression(new SourceFile("", key.group()), new Diagnostics())
+                                                .orElseThrow()
+                                        instanceof Literal.Text text
+                                ? Address.ofKey("", "", text.value()).key().orElseThrow()
+                                : key.group()));
+    }
+
+    /** Returns the module of an address as Terraform writes it. */
+    static String moduleOf(Address address) {
+        return address.levels().stream()
+                .filter(Address::isModule)
+                .map(level -> level.key().filter(key -> key.startsWith("\"")).isPresent()
+                        ? level.block() + "["
+                                + ValuePrinter.quote(level.unquotedKey().orElseThrow()) + "]"
+                        : level.toString())
+                .collect(Collectors.joining("."));
     }
 
     private static List<Entries> objects(Entries parent, String key) {
