@@ -5,16 +5,20 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.State;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.local.LocalPaths;
+import io.skep.plans.provider.object.WrittenFile;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,20 +54,22 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
         for (ResourceState host : state.resources().values()) {
             if (host.address().kind().equals(HostType.KIND)) {
                 Change change = changes.getOrDefault(host.address(), new Change.NoOp(host.address()));
-                checkHost(host, change, hostsNeedingCleanup.contains(host.address()));
+                checkHost(host, change, hostsNeedingCleanup.contains(host.address()), state);
             }
         }
     }
 
-    private void checkHost(ResourceState host, Change change, boolean needsCleanup) {
+    private void checkHost(ResourceState host, Change change, boolean needsCleanup, State state) {
         Optional<Path> missingGeneratedKey = paths.missingGeneratedKey(host.outputs());
         if (change instanceof Change.Delete && needsCleanup) {
             Optional<String> problem = missingGeneratedKey
                     .map(GeneratedKeys::missingKeyMessage)
                     .or(() -> missingUserKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
             if (problem.isPresent()) {
-                throw new UserError("Cannot log in to " + host.address() + ": " + problem.get()
-                        + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
+                throw new UserError(
+                        "Cannot log in to " + host.address() + ": " + problem.get()
+                                + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.",
+                        restoreSteps(host, state));
             }
         } else if (missingGeneratedKey.isPresent() && willRemain(host, change)) {
             throw new UserError("Cannot log in to " + host.address() + ": "
@@ -82,6 +88,17 @@ public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
             case Change.Create create -> create.resumed() && host.status() != ResourceStatus.REMOVING;
             case Change.Replace _, Change.Delete _, Change.Forget _ -> false;
         };
+    }
+
+    private List<NextStep> restoreSteps(ResourceState host, State state) {
+        Optional<Path> key = missingUserKey(host.outputs());
+        return state.resources().values().stream()
+                .filter(stored -> Kinds.isProviderResource(stored.address().kind())
+                        && WrittenFile.of(stored.outputs(), paths)
+                                .filter(file -> key.equals(Optional.of(file.path())))
+                                .isPresent())
+                .<NextStep>map(stored -> NextStep.skep("apply", "-target=" + stored.address()))
+                .toList();
     }
 
     private Optional<Path> missingUserKey(Entries outputs) {

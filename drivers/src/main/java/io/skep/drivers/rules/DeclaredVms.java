@@ -11,15 +11,19 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Rejects a plan in which a host and its VM would not be replaced together, or in which a host could not be reached. */
 public final class DeclaredVms implements PlanCheck {
+    private static final int MAX_LISTED = 3;
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -63,15 +67,26 @@ public final class DeclaredVms implements PlanCheck {
 
     private static Optional<Diagnostic> checkReplacement(PlanContext context, Address host, BackingVm vm) {
         for (Address resource : vm.resources()) {
-            if (context.lifecycle(resource).createBeforeDestroy()) {
+            if (context.change(resource) instanceof Change.Replace replace && replace.createBeforeDestroy()) {
+                List<Address> sources = sourcesOfCreateBeforeDestroy(context, resource);
                 return Optional.of(Diagnostic.error(
                                 "Cannot create a host's VM before destroy",
                                 context.describe(resource) + " is the machine of " + host
-                                        + ", so it must be drained and destroyed before its successor is created. It sets"
-                                        + " create_before_destroy, or inherits that from a resource that refers to it.")
+                                        + ", so it must be drained and destroyed before its successor is created. "
+                                        + (sources.isEmpty()
+                                                ? "It sets create_before_destroy."
+                                                : "It inherits create_before_destroy from "
+                                                        + Wording.list(
+                                                                sources.stream()
+                                                                        .map(context::describe)
+                                                                        .toList(),
+                                                                MAX_LISTED)
+                                                        + "."))
                         .withHint(
-                                "Remove create_before_destroy from the VM. Let a resource that needs it refer to the host instead, as in "
-                                        + host + ".address."));
+                                sources.isEmpty()
+                                        ? "Remove create_before_destroy from the VM."
+                                        : "Remove it there for this apply. Or let that resource, or its provider block, refer to the host instead of the VM, as in "
+                                                + host + ".address."));
             }
         }
         if (!(context.change(host) instanceof Change.Replace replace)) {
@@ -95,5 +110,31 @@ public final class DeclaredVms implements PlanCheck {
                                         + vm.resource() + ".")
                         .with(NextStep.skep("apply", "-replace=" + vm.resource())))
                 : Optional.empty();
+    }
+
+    /** Returns the outermost resources with the setting that depend on a VM. Those in between may only have inherited it. */
+    private static List<Address> sourcesOfCreateBeforeDestroy(PlanContext context, Address vm) {
+        List<Address> sources = new ArrayList<>();
+        Set<Address> heirs = new HashSet<>();
+        for (Address resource : context.providerResources()) {
+            if (context.lifecycle(resource).createBeforeDestroy()) {
+                Set<Address> reached = new HashSet<>();
+                addDependencies(context, resource, reached);
+                heirs.addAll(reached);
+                if (reached.contains(vm)) {
+                    sources.add(resource);
+                }
+            }
+        }
+        sources.removeAll(heirs);
+        return sources;
+    }
+
+    private static void addDependencies(PlanContext context, Address resource, Set<Address> reached) {
+        for (Address dependency : context.dependencies(resource)) {
+            if (Kinds.isFromProvider(dependency.kind()) && reached.add(dependency)) {
+                addDependencies(context, dependency, reached);
+            }
+        }
     }
 }

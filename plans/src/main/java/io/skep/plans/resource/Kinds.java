@@ -80,6 +80,11 @@ public final class Kinds {
         return kind.matches(".*_(eip|floating_?ip|reserved_ip)(_.*)?");
     }
 
+    /** Returns whether a provider's type exists only in the state or on the user's machine, as triggers and inventories do. */
+    public static boolean isLocal(String kind) {
+        return kind.matches("(terraform|null|local|random|time|tls|template|archive|ansible)_.*");
+    }
+
     /** Returns whether a kind stands for nothing that skep creates. It enters and leaves the state without a change. */
     public static boolean isPassive(String kind) {
         return kind.equals(PROVIDER) || kind.equals(DATA);

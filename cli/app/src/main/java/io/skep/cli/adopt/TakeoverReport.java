@@ -44,6 +44,10 @@ public final class TakeoverReport {
                 .flatMap(match -> match.resource().stream())
                 .toList();
         matched.forEach(others::remove);
+        blocks.jump().ifPresent(jump -> {
+            others.remove(jump.vm());
+            notes.add("The jump host is " + jump.vm() + ", and is now " + jump.host() + ".");
+        });
         if (!matched.isEmpty()) {
             beforeReplacement.add(
                     "Say how a successor's host key gets known: with cloud_init, or with accept_new_host_key = true in the"

@@ -119,6 +119,7 @@ public record Components(
         blocks.add(new HookBlock());
         List<OrderRule> rules = new ArrayList<>();
         rules.add(new VmsAroundDrains());
+        rules.add(new JumpHostsFirst());
         rules.add(new DistinctHosts());
         rules.add(new DeclaredVms());
         rules.add(new SuccessorHostKeys());
@@ -132,6 +133,9 @@ public record Components(
         rules.add(new SettingsOrder());
         rules.add(new ExpiryOutlivesResources());
         rules.add(new ProviderOrder());
+        rules.add(new JumpHostsAlone());
+        rules.add(new UndeclaredJumpVms());
+        rules.add(new LoginFiles());
         rules.add(new ProviderResourcesAroundHosts());
         rules.add(new PreloadsBeforeServices());
         rules.add(new ImageChecksBeforeRemovals());

@@ -4,7 +4,6 @@ import static io.skep.swarm.rules.ProviderResourcesAroundHosts.changedResources;
 import static io.skep.swarm.rules.ProviderResourcesAroundHosts.drainOf;
 import static io.skep.swarm.rules.ProviderResourcesAroundHosts.isRecreated;
 
-import io.skep.drivers.host.BackingVm;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
@@ -12,12 +11,10 @@ import io.skep.plans.core.model.ServedHosts;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +35,6 @@ final class CutOffNodes implements OrderRule {
 
     private static final String SEPARATE_REMOVALS =
             "The state still ties it to hosts that it no longer names. Remove or change those in an apply of their own.";
-
-    /** The providers whose objects exist only in the state or on the user's machine, such as triggers and inventories. */
-    private static final String LOCAL_TYPES = "(terraform|null|local|random|time|tls|template|archive|ansible)_.*";
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -117,7 +111,7 @@ final class CutOffNodes implements OrderRule {
             List<Address> cutOff = drained.stream()
                     .filter(host -> isRemoved(host) && !isDestroyedAfterDrain(resource, host))
                     .toList();
-            return cutOff.isEmpty() || drained.stream().allMatch(this::isRemoved) || isLocal(resource)
+            return cutOff.isEmpty() || drained.stream().allMatch(this::isRemoved) || Kinds.isLocal(resource.kind())
                     ? Optional.empty()
                     : Optional.of(cutOff(
                                     context.describe(resource) + " depends on several hosts that this plan takes out of"
@@ -128,7 +122,7 @@ final class CutOffNodes implements OrderRule {
         }
 
         private Optional<Diagnostic> checkRecreated(Address resource) {
-            if (isLocal(resource)) {
+            if (Kinds.isLocal(resource.kind())) {
                 return Optional.empty();
             }
             SortedSet<Address> hosts = before.followedBy(resource);
@@ -201,17 +195,9 @@ final class CutOffNodes implements OrderRule {
 
         private Diagnostic cutOff(String detail, List<Address> hosts) {
             String summary = "Nodes in service would lose a resource";
-            return context.readsTerraformFiles() || hosts.stream().anyMatch(this::hasImportedVm)
+            return hosts.stream().anyMatch(host -> TakenOver.host(context, host))
                     ? Diagnostic.error(summary, detail)
                     : Diagnostic.warning(summary, detail);
-        }
-
-        private boolean hasImportedVm(Address host) {
-            return context.observed(host) instanceof Observed.Present(Entries values, Entries _)
-                    && BackingVm.of(values)
-                            .filter(vm -> ProviderObject.creationOf(context.storedOutputs(vm.resource()))
-                                    .isEmpty())
-                            .isPresent();
         }
 
         private List<Address> drained(SortedSet<Address> hosts) {
@@ -243,10 +229,6 @@ final class CutOffNodes implements OrderRule {
 
         private boolean isInService(Address host) {
             return context.observed(host.node()) instanceof Observed.Present;
-        }
-
-        private static boolean isLocal(Address resource) {
-            return resource.kind().matches(LOCAL_TYPES);
         }
     }
 }

@@ -214,6 +214,7 @@ final class VmsAroundDrains implements OrderRule {
             for (Address dependency : dependencies(vm, _ -> true)) {
                 Change change = context.change(dependency);
                 if (Kinds.isProviderResource(dependency.kind())
+                        && !Kinds.isLocal(dependency.kind())
                         && !hosts.containsKey(dependency)
                         && (change instanceof Change.Update
                                 || (!interrupted

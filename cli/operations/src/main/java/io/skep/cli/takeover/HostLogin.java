@@ -29,24 +29,26 @@ public record HostLogin(
         return GeneratedFiles.format(
                 SwarmFiles.HOSTS,
                 addresses.entrySet().stream()
-                        .map(host -> genericHost(host.getKey(), host.getValue()))
+                        .map(host -> genericHost(host.getKey(), host.getValue(), text()))
                         .collect(Collectors.joining("\n")));
     }
 
-    String genericHost(String label, String address) {
+    static String genericHost(String label, String address, String settings) {
         return "host " + ValuePrinter.quote(label) + " {\ndriver \"generic\" {\naddress = "
-                + ValuePrinter.quote(address) + "\n" + text() + "}\n}\n";
+                + ValuePrinter.quote(address) + "\n" + settings + "}\n}\n";
     }
 
     /** Returns the unformatted settings of a driver block. */
     String text() {
-        return line("user", Optional.of(user))
-                + line("key", key)
-                + portLine()
-                + line("known_hosts", knownHosts)
+        return directText()
                 + jump.map(_ -> "\njump {\n" + line("address", jump) + portLine() + line("known_hosts", knownHosts)
                                 + "}\n")
                         .orElse("");
+    }
+
+    /** Returns the settings without a jump host. */
+    String directText() {
+        return line("user", Optional.of(user)) + line("key", key) + portLine() + line("known_hosts", knownHosts);
     }
 
     private String portLine() {

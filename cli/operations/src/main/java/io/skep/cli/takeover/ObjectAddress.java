@@ -58,6 +58,20 @@ public record ObjectAddress(Address resource, String path, String ip, boolean se
         return found;
     }
 
+    /** Returns whether an object is a VM that has this IP address or DNS name. */
+    public static boolean isVmAt(String name, Address resource, Entries attributes) {
+        if (!isVm(resource)) {
+            return false;
+        }
+        List<ObjectAddress> found = new ArrayList<>();
+        collect(resource, "", attributes, false, found);
+        return IP.matcher(name).matches()
+                ? found.stream().anyMatch(address -> address.ip.equals(name))
+                : attributes.entries().values().stream()
+                        .map(value -> value instanceof Value.Masked ? StoredSecret.content(value) : value)
+                        .anyMatch(new Value.Text(name)::equals);
+    }
+
     private static void collect(
             Address resource, String path, Value value, boolean sensitive, List<ObjectAddress> found) {
         switch (value) {

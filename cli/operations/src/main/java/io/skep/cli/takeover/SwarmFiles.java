@@ -97,6 +97,14 @@ public record SwarmFiles(
                 .forEach(host -> Stream.of(host, host.engine())
                         .filter(address -> state.resource(address).isEmpty())
                         .forEach(address -> imports.put(address, hostIds.getOrDefault(host, ""))));
+        // The VM of a host that is no node, such as a jump host, was taken over too.
+        hostIds.forEach((host, id) -> {
+            if (state.resource(host).isEmpty()
+                    && state.resources().keySet().stream()
+                            .anyMatch(vm -> vm.toString().equals(id))) {
+                imports.put(host, id);
+            }
+        });
         return new SwarmFiles(
                 live,
                 new AdoptedTopology(live, secrets.variables().keySet(), imports).render(),

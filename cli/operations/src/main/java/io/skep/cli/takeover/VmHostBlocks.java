@@ -41,13 +41,19 @@ public final class VmHostBlocks {
     private final Set<String> names = new HashSet<>();
     private final SortedMap<Address, NodeMatch> hosts = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
+    private final Optional<JumpVm> jump;
+
+    /** The VM that has the address of the jump host, and the host that stands for it. */
+    public record JumpVm(Address host, Address vm) {}
 
     public VmHostBlocks(List<NodeMatch> matches, State state, HostLogin login) {
         this.state = state;
         this.login = login;
         this.found = ObjectAddress.in(state);
+        this.jump = login.jump().flatMap(address -> addJumpHost(address, matches));
         matches.stream()
-                .filter(match -> match.resource().isPresent())
+                .filter(match ->
+                        match.resource().isPresent() && !match.resource().equals(jump.map(JumpVm::vm)))
                 .collect(Collectors.groupingBy(match -> blockOf(vm(match)), TreeMap::new, Collectors.toList()))
                 .forEach((block, group) -> {
                     if (!addRepeated(block, group)) {
@@ -56,7 +62,7 @@ public final class VmHostBlocks {
                 });
         matches.stream().filter(match -> match.resource().isEmpty()).forEach(match -> {
             String label = HostBlockLabels.unique(match.node().hostname(), blocks);
-            blocks.put(label, login.genericHost(label, match.addresses().getFirst()));
+            blocks.put(label, HostLogin.genericHost(label, match.addresses().getFirst(), loginText()));
             hosts.put(Address.of(Kinds.HOST, label), match);
         });
     }
@@ -70,9 +76,41 @@ public final class VmHostBlocks {
         return hosts;
     }
 
+    public Optional<JumpVm> jump() {
+        return jump;
+    }
+
     /** Returns what the user must add before a VM is replaced. */
     public List<String> notes() {
         return notes;
+    }
+
+    /** A jump host that is a node cannot share a block with the nodes that refer to it. */
+    private Optional<JumpVm> addJumpHost(String ip, List<NodeMatch> matches) {
+        List<ObjectAddress> addresses = found.stream()
+                .filter(address -> address.isOfVm() && address.ip().equals(ip))
+                .toList();
+        if (addresses.stream().map(ObjectAddress::resource).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        Address vm = addresses.getFirst().resource();
+        Address host = Address.of(Kinds.HOST, HostBlockLabels.unique(vm.dashedName(), blocks));
+        Function<Address, String> reference = address -> reference(address.levels());
+        Optional<NodeMatch> node = matches.stream()
+                .filter(match -> match.resource().equals(Optional.of(vm)))
+                .findFirst()
+                .map(match -> new NodeMatch(match.node(), List.of(ip), match.resource()));
+        node.ifPresent(match -> add(host, match));
+        String settings = node.map(match -> settings(match, reference).getFirst())
+                .orElseGet(() -> resourceSettings(vm, reference) + "address = "
+                        + addresses.getFirst().expression(reference.apply(vm)) + "\n");
+        blocks.put(host.name(), hostBlock(host.name(), "", settings + login.directText()));
+        return Optional.of(new JumpVm(host, vm));
+    }
+
+    private String loginText() {
+        return jump.map(via -> login.directText() + "\njump {\nhost = " + via.host() + "\n}\n")
+                .orElseGet(login::text);
     }
 
     private static Address vm(NodeMatch match) {
@@ -139,7 +177,7 @@ public final class VmHostBlocks {
                         label,
                         (counted ? "count = length(" + all + ")\n" : "for_each = toset(keys(" + all + "))\n")
                                 + (clashes ? "name = \"" + label + "-${each.key}\"\n" : "") + "\n",
-                        settings.get()));
+                        settings.get() + loginText()));
         return true;
     }
 
@@ -151,7 +189,7 @@ public final class VmHostBlocks {
                 hostBlock(
                         label,
                         "",
-                        settings(match, address -> reference(address.levels())).getFirst()));
+                        settings(match, address -> reference(address.levels())).getFirst() + loginText()));
     }
 
     private void add(Address host, NodeMatch match) {
@@ -172,17 +210,15 @@ public final class VmHostBlocks {
         }
     }
 
-    private String hostBlock(String label, String repetition, String settings) {
+    private static String hostBlock(String label, String repetition, String settings) {
         return "host " + ValuePrinter.quote(label) + " {\n" + repetition + "driver \"provider\" {\n" + settings
-                + login.text() + "}\n}\n";
+                + "}\n}\n";
     }
 
     /** Returns each way to write the settings that tie a host to its VM, the preferred one first. */
     private List<String> settings(NodeMatch match, Function<Address, String> reference) {
         String vm = reference.apply(vm(match));
-        List<String> parts = partsOf(vm(match)).map(reference).toList();
-        String resource =
-                "resource = " + vm + "\n" + (parts.isEmpty() ? "" : "parts = [" + String.join(", ", parts) + "]\n");
+        String resource = resourceSettings(vm(match), reference);
         Optional<String> internal = attributesWith(match, List.of(match.node().address())).stream()
                 .findFirst()
                 .map(address -> "private_address = " + address.expression(vm) + "\n");
@@ -196,6 +232,12 @@ public final class VmHostBlocks {
                 : addresses.stream()
                         .map(address -> text.apply(address.expression(vm), address.ip()))
                         .toList();
+    }
+
+    private String resourceSettings(Address vm, Function<Address, String> reference) {
+        List<String> parts = partsOf(vm).map(reference).toList();
+        return "resource = " + reference.apply(vm) + "\n"
+                + (parts.isEmpty() ? "" : "parts = [" + String.join(", ", parts) + "]\n");
     }
 
     private static boolean advertisesOther(NodeMatch match, String address) {

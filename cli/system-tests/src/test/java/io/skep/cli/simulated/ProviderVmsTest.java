@@ -150,6 +150,33 @@ class ProviderVmsTest extends ProviderVmsFixture {
     }
 
     @Test
+    void an_inherited_create_before_destroy_is_refused_only_when_the_vm_is_replaced() throws IOException {
+        edit("service \"web\"", """
+                resource "fake_image" "between" { name = fake_vm.all["echo"].id }
+                resource "fake_image" "snapshot" {
+                  name = fake_image.between.id
+                  lifecycle { create_before_destroy = true }
+                }
+                service "web\"""");
+        apply();
+
+        assertThat(refusal("-replace=fake_vm.all[\"echo\"]"))
+                .contains("inherits create_before_destroy from fake_image.snapshot (main.hcl:")
+                .doesNotContain("fake_image.between");
+    }
+
+    @Test
+    void a_dependency_that_exists_only_on_this_machine_interrupts_no_vm() throws IOException {
+        edit("note     = \"a\"", "note = \"a\"\ndepends_on = [local_file.list]");
+        edit("fake = { source", "local = { source = \"example/local\" }\nfake = { source");
+        edit("service \"web\"", "resource \"local_file\" \"list\" { name = \"short\" }\nservice \"web\"");
+        apply();
+        edit("\"short\"", "\"long\"");
+
+        assertThat(succeed("plan")).contains("local_file.list").doesNotContain("without draining");
+    }
+
+    @Test
     void refuses_a_driver_block_that_cannot_work() throws IOException {
         Map<String, List<String>> mistakes = Map.of(
                 "resource must refer to one instance", List.of("= each.value\n", "= each.value.id\n"),

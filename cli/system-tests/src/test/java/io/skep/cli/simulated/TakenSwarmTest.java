@@ -127,6 +127,34 @@ class TakenSwarmTest extends ProviderVmsFixture {
         assertThat(succeed("state", "show", "node.all[\"foxtrot\"]")).contains("worker");
     }
 
+    private String addressOf(String name) {
+        return world.machines().all().stream()
+                .filter(machine -> machine.tag().name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .address();
+    }
+
+    @Test
+    void a_jump_host_among_the_vms_becomes_a_host_without_an_engine() throws IOException {
+        assertThat(adopt(0, "-jump=" + addressOf("echo"), "-match=echo=skip"))
+                .contains("is now host.all-echo")
+                .doesNotContain("These are not hosts");
+
+        assertOnlyImports();
+        assertThat(read("hosts.hcl")).contains("host = host.all-echo").doesNotContain(addressOf("echo"));
+        assertThat(succeed("state", "list")).contains("host.all-echo").doesNotContain("engine.all-echo");
+    }
+
+    @Test
+    void a_jump_host_that_is_a_node_gets_a_block_of_its_own() throws IOException {
+        adopt(0, "-jump=" + addressOf("alpha"));
+
+        assertOnlyImports();
+        assertThat(read("hosts.hcl").split("host = host.all-alpha")).hasSize(5);
+        assertThat(succeed("state", "list")).contains("node.all-alpha");
+    }
+
     @Test
     void a_pending_update_goes_batch_by_batch() throws IOException {
         Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace("memory   = 1", "memory   = 2"));

@@ -95,6 +95,10 @@ class VmPartsTest extends ProviderVmsFixture {
         assertThat(refusal()).contains("parts must be a list of instances");
 
         edit("[each.value.id]", "[each.value, fake_image.base]");
-        assertThat(refusal()).contains("both name fake_image.base", "Cannot create a host's VM before destroy");
+        assertThat(refusal()).contains("both name fake_image.base");
+
+        edit("[each.value, fake_image.base]", "each.key == \"echo\" ? [fake_image.base] : []");
+        assertThat(refusal("-replace=fake_image.base"))
+                .contains("Cannot create a host's VM before destroy", "It sets create_before_destroy");
     }
 }

@@ -17,6 +17,10 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +31,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A provider whose {@code fake_vm} is a machine of the simulated fleet, and whose other types are nothing. A new image
+ * A provider whose {@code fake_vm} is a machine of the simulated fleet, whose {@code local_sensitive_file} is a file with an absolute name, and whose other types are nothing. A new image
  * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID.
  *
  * @param beforeChange is told of each change to a VM or a record, such as {@code update alpha}, before it is made
@@ -42,6 +46,8 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
             "fake_image", NAMED,
             "fake_record", NAMED,
             "local_file", NAMED,
+            "local_sensitive_file",
+                    ValueSchema.object(Map.of("name", SET, "filename", SET, "content", SET, "id", COMPUTED)),
             "fake_eip", NAMED,
             "fake_eip_association", NAMED,
             "fake_volume_attachment", NAMED,
@@ -118,6 +124,9 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     @Override
     public Reply read(TypeSchema type, Value object, String privateData, Value identity) {
+        if (isFile(type)) {
+            return Reply.of(Files.exists(fileOf(object)) ? object : Value.NOTHING);
+        }
         return Reply.of(
                 isVm(type)
                         ? machine(nameOf(object))
@@ -146,12 +155,18 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
         for (String name : unknown) {
             planned = type.block().attributes().containsKey(name) ? planned.with(name, OpaqueValues.UNKNOWN) : planned;
         }
-        return new Reply(planned, "", List.of(List.of(isVm(type) ? "image" : "name")), false, List.of(), List.of());
+        List<List<String>> replacing = isFile(type)
+                ? List.of(List.of("name"), List.of("filename"), List.of("content"))
+                : List.of(List.of(isVm(type) ? "image" : "name"));
+        return new Reply(planned, "", replacing, false, List.of(), List.of());
     }
 
     @Override
     public Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
             throws RemoteException, InterruptedException {
+        if (isFile(type)) {
+            write(prior, planned.value());
+        }
         if (!(planned.value() instanceof Entries object)) {
             announce(type, "destroy " + nameOf(prior));
             if (isVm(type)) {
@@ -189,6 +204,26 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     private static Entries describe(Entries vm, SimulatedMachine machine) {
         return vm.with("ip", Values.text(machine.address()))
                 .with("host_key", Values.text(SimulatedDriver.HOST_KEY_PREFIX + machine.number()));
+    }
+
+    private static void write(Value prior, Value planned) {
+        try {
+            if (planned instanceof Entries file) {
+                Files.writeString(fileOf(file), Values.textOf(file, "content").orElseThrow());
+            } else {
+                Files.deleteIfExists(fileOf(prior));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Path fileOf(Value object) {
+        return Path.of(Values.textOf((Entries) object, "filename").orElseThrow());
+    }
+
+    private static boolean isFile(TypeSchema type) {
+        return type.name().equals("local_sensitive_file");
     }
 
     private static boolean isVm(TypeSchema type) {

@@ -28,6 +28,11 @@ public interface OrderRule {
     /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> apply(StepGraph graph, PlanContext context);
 
+    /** Returns errors that name a cause of those which ended a plan before it had steps. */
+    default List<Diagnostic> explainFailure(PlanContext context) {
+        return List.of();
+    }
+
     /**
      * Reads what the rule needs to know besides the resources, such as objects that skep does not manage. Called at the
      * end of a plan's refresh, and must not change anything. {@link PlanContext#survey} returns the result. If the read

@@ -20,6 +20,11 @@ public interface PlanContext {
         return desiredAddresses(kind);
     }
 
+    /** Returns the providers' resources in the topology or in the state, whether or not the plan covers them. */
+    default List<Address> providerResources() {
+        return List.of();
+    }
+
     /** Returns the result of an {@link OrderRule#survey}. There is none without a refresh, or if the survey failed. */
     default <T extends Record> Optional<T> survey(Class<T> type) {
         return Optional.empty();

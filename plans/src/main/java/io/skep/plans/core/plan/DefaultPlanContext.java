@@ -11,6 +11,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
@@ -65,6 +66,13 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public SortedSet<Address> addresses(String kind) {
         return Collections.unmodifiableSortedSet(addresses.subSet(Address.lowerBound(kind), Address.upperBound(kind)));
+    }
+
+    @Override
+    public List<Address> providerResources() {
+        return addresses.stream()
+                .filter(address -> Kinds.isProviderResource(address.kind()))
+                .toList();
     }
 
     @Override

@@ -152,6 +152,14 @@ public final class Planner {
             evaluation.forEach(diagnostics::add);
         }
         if (diagnostics.hasErrors()) {
+            DefaultPlanContext context = new DefaultPlanContext(
+                    inputs,
+                    changePlanner.specs(),
+                    changePlanner.changes(),
+                    surveys,
+                    changePlanner.decisions(),
+                    topology.readsTerraformFiles());
+            rules.forEach(rule -> rule.explainFailure(context).forEach(diagnostics::add));
             return new PlanResult(
                     Optional.empty(),
                     diagnostics,

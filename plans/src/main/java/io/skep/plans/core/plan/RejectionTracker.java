@@ -46,6 +46,11 @@ public final class RejectionTracker {
         }
 
         @Override
+        public List<Diagnostic> explainFailure(PlanContext context) {
+            return rule.explainFailure(context);
+        }
+
+        @Override
         public Optional<Record> survey(ReadContext context, SurveyScope scope)
                 throws RemoteException, InterruptedException {
             return rule.survey(context, scope);

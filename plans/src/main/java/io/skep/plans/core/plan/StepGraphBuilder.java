@@ -4,15 +4,18 @@ import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
+import io.skep.plans.core.model.HostRoute;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
+import io.skep.plans.core.model.ServedHosts;
 import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -210,7 +214,7 @@ final class StepGraphBuilder {
         }
         for (Address dependency : context.storedDependencies(address)) {
             List<Node> dependencyDestroy = destroySteps.getOrDefault(dependency, List.of());
-            if (!outlivesReplacement(address, dependency)) {
+            if (!outlivesReplacement(address, dependency) && !isReplacedJumpHost(address, dependency)) {
                 link(dependencyDestroy, destroy);
             }
             if (isChangedInPlace(address)) {
@@ -252,6 +256,14 @@ final class StepGraphBuilder {
                 && inputs.desired(current)
                         .filter(resource -> resource.dependencies().contains(dependency))
                         .isPresent();
+    }
+
+    /** The successor of a jump host leads to the hosts behind it too. Otherwise all of them would go before it. */
+    private boolean isReplacedJumpHost(Address address, Address dependency) {
+        return dependency.is(Kinds.HOST)
+                && context.change(dependency) instanceof Change.Replace
+                && ServedHosts.isOfHostBlock(address)
+                && HostRoute.of(context, address.host()).jumpHost().equals(Optional.of(dependency));
     }
 
     private boolean isCreateBeforeDestroy(Address address) {

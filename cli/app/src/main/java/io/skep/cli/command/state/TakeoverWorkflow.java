@@ -313,6 +313,7 @@ record TakeoverWorkflow(
                                 .map(Address::toString)
                                 .orElse(match.addresses().getFirst()));
             });
+            blocks.jump().ifPresent(jump -> ids.put(jump.host(), jump.vm().toString()));
             new GeneratedFiles(session.skep().directory()).requireAbsent(SwarmFiles.HOSTS);
             List<SourceFile> sources = new ArrayList<>(loaded.files());
             sources.addFirst(new SourceFile(SwarmFiles.HOSTS, blocks.text()));
