@@ -7,6 +7,8 @@ import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -85,6 +87,18 @@ public final class DocumentWriter {
             attributes.accept(new DocumentWriter(block, document.withObjectProperty(field)));
         }
         return this;
+    }
+
+    /**
+     * Returns a copy of the first element of a list that matches, or an empty object. A list's new element starts from
+     * it, and so keeps the fields that skep does not know.
+     */
+    public static ObjectNode copyOfElement(JsonNode list, Predicate<JsonNode> matches) {
+        return list.valueStream()
+                .filter(element -> element.isObject() && matches.test(element))
+                .findFirst()
+                .map(element -> (ObjectNode) element.deepCopy())
+                .orElseGet(EngineJson::object);
     }
 
     /** Sets a field to an array. An empty array removes the field, because the engine omits empty lists. */

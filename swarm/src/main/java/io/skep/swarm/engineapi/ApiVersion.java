@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
 
     /** The newest API version that this module was written against. */
-    public static final ApiVersion NEWEST = new ApiVersion(1, 51);
+    public static final ApiVersion NEWEST = new ApiVersion(1, 55);
 
     /** The oldest API version that has the features this module needs. */
     public static final ApiVersion OLDEST = new ApiVersion(1, 40);

@@ -131,6 +131,9 @@ public final class EngineApi extends EngineReader {
      * Reads the object at {@code readPath}, patches its {@code Spec} and posts it to {@code writePath} with the version
      * that was read. A concurrent update causes a new read and patch. Nothing is sent if the patch changes nothing.
      *
+     * <p>Both requests use the engine's newest API version, even one that skep does not know, because an engine clears
+     * the fields that are newer than the request (see {@code adjustForAPIVersion} in moby's swarm router).
+     *
      * @return whether an update was sent
      */
     public boolean updateSpec(ApiPath readPath, ApiPath writePath, UnaryOperator<ObjectNode> patch)
@@ -149,8 +152,10 @@ public final class EngineApi extends EngineReader {
             Predicate<ObjectNode> forceSend,
             RegistryAuth auth)
             throws RemoteException, InterruptedException {
+        String prefix = "/v" + newestVersion();
+        ApiRequest read = new ApiRequest("GET", prefix + readPath, "");
         for (int attempt = 1; ; attempt++) {
-            ObjectNode current = getObject(readPath);
+            ObjectNode current = requireObject(read, call(read, READ_TIMEOUT));
             JsonNode spec = current.path("Spec");
             ObjectNode desired =
                     patch.apply(current, spec.isObject() ? (ObjectNode) spec.deepCopy() : EngineJson.object());
@@ -159,7 +164,8 @@ public final class EngineApi extends EngineReader {
             }
             String version = current.path("Version").path("Index").asString("0");
             try {
-                call("POST", writePath.with("version", version), EngineJson.write(desired), auth, DEFAULT_TIMEOUT);
+                String target = prefix + writePath.with("version", version);
+                call(new ApiRequest("POST", target, EngineJson.write(desired), auth), DEFAULT_TIMEOUT);
                 return true;
             } catch (EngineError error) {
                 if (!error.isOutOfSequence() || attempt == MAX_ATTEMPTS) {

@@ -27,13 +27,13 @@ import tools.jackson.databind.node.ObjectNode;
 public class EngineReader {
 
     private static final ApiPath INFO = ApiPath.to("/info");
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
     private static final int BUFFER_SIZE = 2048;
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024 * 1024;
 
     private final String host;
     private final ApiExchange exchange;
-    private volatile @Nullable ApiVersion negotiatedVersion;
+    private volatile @Nullable ApiVersion engineVersion;
 
     /** Creates a client. The name {@code host} is used in messages. */
     public EngineReader(String host, ReadOnlyConnection connection) {
@@ -44,14 +44,14 @@ public class EngineReader {
     /** Creates a client that reuses the API version that another client negotiated with the same engine. */
     EngineReader(String host, ReadOnlyConnection connection, EngineReader reader) {
         this(host, connection);
-        this.negotiatedVersion = reader.negotiatedVersion;
+        this.engineVersion = reader.engineVersion;
     }
 
     /** Creates a client that shares another's connection and negotiated API version. */
     EngineReader(EngineReader reader) {
         this.host = reader.host;
         this.exchange = reader.exchange;
-        this.negotiatedVersion = reader.negotiatedVersion;
+        this.engineVersion = reader.engineVersion;
     }
 
     /** Returns the host's name, for use in messages. */
@@ -64,13 +64,13 @@ public class EngineReader {
      * taken from the response headers, which saves a ping.
      */
     public EngineInfo info() throws RemoteException, InterruptedException {
-        if (negotiatedVersion != null) {
+        if (engineVersion != null) {
             return new EngineInfo(getObject(INFO));
         }
         ApiRequest request = new ApiRequest("GET", INFO.toString(), "");
-        JsonNode response = exchange.send(request, DEFAULT_TIMEOUT, (head, body) -> {
+        JsonNode response = exchange.send(request, READ_TIMEOUT, (head, body) -> {
             checkStatus(request, head, body);
-            negotiatedVersion = selectVersion(head);
+            engineVersion = selectVersion(head);
             return readDocument(request, body);
         });
         return new EngineInfo(requireObject(request, response));
@@ -140,12 +140,12 @@ public class EngineReader {
 
     /** Returns the document at a path. */
     public JsonNode get(ApiPath path) throws RemoteException, InterruptedException {
-        return call("GET", path, "", DEFAULT_TIMEOUT);
+        return call("GET", path, "", READ_TIMEOUT);
     }
 
     /** Returns the document at a path, and sends credentials for the engine to use when it queries a registry. */
     public JsonNode get(ApiPath path, RegistryAuth auth) throws RemoteException, InterruptedException {
-        return call("GET", path, "", auth, DEFAULT_TIMEOUT);
+        return call("GET", path, "", auth, READ_TIMEOUT);
     }
 
     /** Returns the JSON object at a path. */
@@ -153,7 +153,7 @@ public class EngineReader {
         return requireObject(new ApiRequest("GET", path.toString(), ""), get(path));
     }
 
-    private ObjectNode requireObject(ApiRequest request, JsonNode response) throws RemoteException {
+    ObjectNode requireObject(ApiRequest request, JsonNode response) throws RemoteException {
         if (response instanceof ObjectNode object) {
             return object;
         }
@@ -258,7 +258,10 @@ public class EngineReader {
 
     JsonNode call(String method, ApiPath path, String body, RegistryAuth auth, Duration timeout)
             throws RemoteException, InterruptedException {
-        ApiRequest request = new ApiRequest(method, withVersionPrefix(path), body, auth);
+        return call(new ApiRequest(method, withVersionPrefix(path), body, auth), timeout);
+    }
+
+    JsonNode call(ApiRequest request, Duration timeout) throws RemoteException, InterruptedException {
         return exchange.send(request, timeout, (head, response) -> {
             checkStatus(request, head, response);
             return readDocument(request, response);
@@ -271,25 +274,29 @@ public class EngineReader {
 
     /** Returns the API version used with this engine, negotiating it if necessary. */
     public ApiVersion version() throws RemoteException, InterruptedException {
-        ApiVersion current = negotiatedVersion;
+        return newestVersion().negotiated();
+    }
+
+    /** Returns the newest API version of the engine, which skep may not know. */
+    ApiVersion newestVersion() throws RemoteException, InterruptedException {
+        ApiVersion current = engineVersion;
         if (current == null) {
             current = negotiate();
-            negotiatedVersion = current;
+            engineVersion = current;
         }
         return current;
     }
 
     private ApiVersion negotiate() throws RemoteException, InterruptedException {
         ApiRequest ping = new ApiRequest("GET", "/_ping", "");
-        return exchange.send(ping, DEFAULT_TIMEOUT, (head, body) -> {
+        return exchange.send(ping, READ_TIMEOUT, (head, body) -> {
             checkStatus(ping, head, body);
             return selectVersion(head);
         });
     }
 
     private ApiVersion selectVersion(HttpHead head) throws RemoteException {
-        ApiVersion version =
-                ApiVersion.parse(head.header("api-version").orElse("1.24")).negotiated();
+        ApiVersion version = ApiVersion.parse(head.header("api-version").orElse("1.24"));
         if (version.compareTo(ApiVersion.OLDEST) < 0) {
             throw new RemoteException(
                     host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST

@@ -65,6 +65,9 @@ final class FakeRoutes {
         engine.recordRequest(method + " " + target + " " + (body.isMissingNode() ? "" : EngineJson.write(body)));
         String[] parts = target.split("\\?", 2);
         String path = VERSION_PREFIX.matcher(parts[0]).replaceFirst("");
+        if (path.startsWith("/services/") && !path.equals(parts[0])) {
+            FakeServices.clearNewerFields(body, ApiVersion.parse(parts[0].substring(2, parts[0].indexOf('/', 1))));
+        }
         Map<String, String> query = parseQuery(parts.length > 1 ? parts[1] : "");
         auth.ifPresent(text -> engine.registry().recordAuthHeader(path, text));
         if (path.startsWith(DISTRIBUTION_PREFIX)) {

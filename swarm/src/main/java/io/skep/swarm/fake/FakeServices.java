@@ -1,6 +1,9 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.swarm.document.ServiceMode;
+import io.skep.swarm.engineapi.ApiVersion;
+import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -139,6 +143,14 @@ final class FakeServices {
                         && reference.path("ConfigID").asString("").equals(config));
     }
 
+    /** Clears the swap settings in a request that is older than they are, as Docker Engine 29 does without an error. */
+    static void clearNewerFields(JsonNode spec, ApiVersion request) {
+        if (request.compareTo(new ApiVersion(1, 52)) < 0
+                && spec.at("/TaskTemplate/Resources") instanceof ObjectNode resources) {
+            resources.remove(List.of("SwapBytes", "MemorySwappiness"));
+        }
+    }
+
     /** Returns the spec as the swarm stores and reports it. */
     static JsonNode normalize(JsonNode spec) {
         JsonNode normalized = spec.deepCopy();
@@ -146,6 +158,16 @@ final class FakeServices {
             if (element instanceof ObjectNode mount) {
                 mount.retain(SUPPORTED_MOUNT_FIELDS);
                 normalizeBindOptions(mount);
+            }
+        }
+        if (normalized.at(CONTAINER_SPEC_POINTER + "/DNSConfig/Nameservers") instanceof ArrayNode servers) {
+            for (int index = 0; index < servers.size(); index++) {
+                String text = servers.get(index).asString("");
+                servers.set(
+                        index,
+                        Cidr.parseAddress(text)
+                                .map(address -> address.address(BigInteger.ZERO))
+                                .orElse(text));
             }
         }
         return normalized;

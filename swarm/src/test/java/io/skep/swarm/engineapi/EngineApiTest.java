@@ -72,9 +72,31 @@ class EngineApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.41, 1.41", "1.44, 1.44", "1.51, 1.51", "1.99, 1.51", "2.0, 1.51"})
+    @CsvSource({"1.41, 1.41", "1.44, 1.44", "1.51, 1.51", "1.55, 1.55", "1.99, 1.55", "2.0, 1.55"})
     void negotiates_the_older_of_the_two_versions(String engineVersion, String negotiated) {
         assertThat(ApiVersion.parse(engineVersion).negotiated()).hasToString(negotiated);
+    }
+
+    @Test
+    void only_an_update_uses_a_version_that_is_newer_than_skep() throws Exception {
+        ScriptedEngineConnection connection = new ScriptedEngineConnection()
+                .withResponses(
+                        ScriptedEngineConnection.PING.replace("1.41", "1.99"),
+                        ScriptedEngineConnection.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Future\":1}}"),
+                        ScriptedEngineConnection.json(200, "{}"),
+                        ScriptedEngineConnection.json(200, "{}"));
+        EngineApi engine = new EngineApi("a", connection);
+
+        engine.updateService("s", spec -> spec.put("Name", "web"));
+        engine.get(ApiPath.to("/x"));
+
+        assertThat(connection.requests())
+                .extracting(request -> request.lines().findFirst().orElse(""))
+                .endsWith(
+                        "GET /v1.99/services/s HTTP/1.1",
+                        "POST /v1.99/services/s/update?version=7 HTTP/1.1",
+                        "GET /v1.55/x HTTP/1.1");
+        assertThat(connection.requests().get(2)).endsWith("{\"Future\":1,\"Name\":\"web\"}");
     }
 
     @Test

@@ -107,7 +107,7 @@ final class ContainerFields {
                     "dns",
                     defaulted("servers", ORDERED_LIST, EMPTY_LIST, "DNS servers."),
                     "DNSConfig/Nameservers",
-                    ScalarCodec.TEXTS),
+                    ScalarCodec.ADDRESSES),
             field(
                     "dns",
                     defaulted("search", ORDERED_LIST, EMPTY_LIST, "DNS search domains."),

@@ -148,13 +148,8 @@ final class ContainerMapper {
 
     /** Returns a copy of the existing mount at a target, without the fields that skep writes. */
     private static ObjectNode unmanagedFields(JsonNode mounts, String target) {
-        for (JsonNode mount : mounts) {
-            if (mount instanceof ObjectNode object
-                    && object.path("Target").asString("").equals(target)) {
-                return MountFields.TABLE.removeFields(object.deepCopy());
-            }
-        }
-        return EngineJson.object();
+        return MountFields.TABLE.removeFields(DocumentWriter.copyOfElement(
+                mounts, mount -> mount.path("Target").asString("").equals(target)));
     }
 
     private static String mountTarget(Entries mount) {

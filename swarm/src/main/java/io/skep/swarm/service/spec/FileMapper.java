@@ -87,8 +87,14 @@ final class FileMapper {
                 ContentFile file = ContentFile.of(block);
                 ObjectOutputs content = ObjectOutputs.of(
                         contents.getOrDefault(kind, Map.of()).getOrDefault(file.source(), Entries.NONE));
-                ObjectNode document = documents.addObject();
-                document.putObject("File")
+                ObjectNode document = DocumentWriter.copyOfElement(
+                        container.path(fieldPrefix(kind) + "s"),
+                        existing -> existing.has("File")
+                                && existing.at("/File/Name")
+                                        .asString("")
+                                        .equals(file.target().orElse("")));
+                documents.add(document);
+                document.withObjectProperty("File")
                         .put("Name", file.target().orElse(""))
                         .put("UID", file.uid())
                         .put("GID", file.gid())

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
@@ -10,6 +11,8 @@ import io.skep.swarm.document.ObservedValues;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +36,8 @@ enum ScalarCodec implements FieldCodec {
     NANOS,
     /** An ordered list of strings. */
     TEXTS,
+    /** An ordered list of IP addresses. Docker Engine 29 returns each in its shortest form. */
+    ADDRESSES,
     /** A list of strings whose order has no meaning. It is kept sorted. */
     SORTED_TEXTS,
     /** A map of strings. */
@@ -62,6 +67,11 @@ enum ScalarCodec implements FieldCodec {
             case OPTIONAL_BOOLEAN -> Values.boolOf(block, name).ifPresent(value -> document.put(field, value));
             case NANOS -> writer.nanos(name, field);
             case TEXTS -> writer.texts(name, field);
+            case ADDRESSES ->
+                DocumentWriter.putList(
+                        document,
+                        field,
+                        spelledAs(ObservedValues.texts(document.path(field)), Values.textsOf(block, name)));
             case SORTED_TEXTS ->
                 DocumentWriter.putList(
                         document,
@@ -89,10 +99,26 @@ enum ScalarCodec implements FieldCodec {
             case OPTIONAL_BOOLEAN -> node.isBoolean() ? Values.bool(node.asBoolean()) : Value.NOTHING;
             case NANOS -> node.isNumber() ? Durations.toValue(node.asLong(), reference, name) : Value.NOTHING;
             case TEXTS -> Values.texts(ObservedValues.texts(node));
+            case ADDRESSES -> Values.texts(spelledAs(Values.textsOf(reference, name), ObservedValues.texts(node)));
             case SORTED_TEXTS ->
                 Values.texts(ObservedValues.texts(node).stream().sorted().toList());
             case MAP -> new ObservedValues().map(name, node).entries().get(name);
         };
+    }
+
+    /** Returns the addresses, each spelled as in the model if that has the same address. */
+    private static List<String> spelledAs(List<String> model, List<String> addresses) {
+        return addresses.stream()
+                .map(address -> model.stream()
+                        .filter(other -> !model.contains(address) && isSameAddress(address, other))
+                        .findFirst()
+                        .orElse(address))
+                .toList();
+    }
+
+    private static boolean isSameAddress(String first, String second) {
+        Optional<Cidr> address = Cidr.parseAddress(first);
+        return address.isPresent() && address.equals(Cidr.parseAddress(second));
     }
 
     private static Value decodeBase64(String base64) {

@@ -239,7 +239,15 @@ public final class ServiceDocument {
         }
         ArrayNode documents = EngineJson.array();
         for (Entries port : sortPorts(ServiceBlocks.of(spec).port())) {
-            new DocumentWriter(port, documents.addObject())
+            ServiceSpec.Port desired = ServiceSpec.Port.of(port);
+            ObjectNode document = DocumentWriter.copyOfElement(
+                    endpoint.path("Ports"),
+                    existing -> existing.path("TargetPort").asLong(0) == desired.target()
+                            && existing.path("PublishedPort").asLong(0)
+                                    == desired.published().orElse(0L)
+                            && existing.path("Protocol").asString("").equals(desired.protocol()));
+            documents.add(document);
+            new DocumentWriter(port, document)
                     .text("protocol", "Protocol")
                     .number("target", "TargetPort")
                     .number("published", "PublishedPort")

@@ -158,6 +158,7 @@ class FieldsTest {
                     case BOOLEAN -> Values.bool(true);
                     case OPTIONAL_BOOLEAN -> Values.bool(false);
                     case NANOS -> Values.text("1m30s");
+                    case ADDRESSES -> Values.texts(List.of("10.0.0.2", "10.0.0.1"));
                     case TEXTS -> Values.texts(List.of("b", "a"));
                     case SORTED_TEXTS -> Values.texts(List.of("a", "b"));
                     case MAP -> Values.textEntries(Map.of("a", "1"));
