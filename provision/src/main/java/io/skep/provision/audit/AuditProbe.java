@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 
@@ -43,8 +44,8 @@ public final class AuditProbe {
             "ports":{{json .NetworkSettings.Ports}},\
             "host":{{json .HostConfig}}}""";
 
-    private static final String SCRIPT =
-            TimeLimits.scaleScript("""
+    private static final String SCRIPT = EngineFiles.FIND_STATIC_BINARIES
+            + TimeLimits.scaleScript("""
             file() { [ ! -e "$1" ] || stat -L -c 'file %%a %%U:%%G %%n' "$1"; }
             place() { [ ! -e "$2" ] || { echo "place $1 $2"; file "$2"; }; }
             info=

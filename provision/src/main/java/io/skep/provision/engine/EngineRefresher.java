@@ -217,21 +217,26 @@ record EngineRefresher(
     }
 
     /**
-     * Returns the configured {@code archive} or {@code bundle} block. If that block should supply the engine but a
+     * Returns the configured or stored {@code archive} or {@code bundle} block, whichever supplied the engine. If a
      * different engine is installed, the checksum is replaced so that the plan shows a difference.
      */
     private Value observedSourceBlock(EngineSource source, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         Value requestedBlock = requestedValue(source.keyword());
-
-        if (!(requestedBlock instanceof Entries block) || !requested.comesFrom(source)) {
+        if (!(requestedBlock instanceof Entries block)
+                || !requested.comesFrom(source)
+                || isInstalledFromFile(requested, host)) {
             return requestedBlock;
         }
-        return EngineSources.find(HostFacts.of(host), requested).orElse(null)
-                                instanceof EngineInstaller.FromFile installer
-                        && host.query(installer.checkUpToDate()).isSuccess()
-                ? block
+        return stored.comesFrom(source) && isInstalledFromFile(stored, host)
+                ? target.stored().orElseThrow().get(source.keyword())
                 : block.with(EngineSource.SHA256, Values.text("another"));
+    }
+
+    private static boolean isInstalledFromFile(EngineSpec spec, ReadOnlyConnection host)
+            throws RemoteException, InterruptedException {
+        return EngineSources.find(HostFacts.of(host), spec).orElse(null) instanceof EngineInstaller.FromFile installer
+                && host.query(installer.checkUpToDate()).isSuccess();
     }
 
     private Value observedPatchLevel(ReadOnlyConnection host) throws RemoteException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.fake.FakeHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,6 +100,17 @@ class AuditProbeTest {
     }
 
     @Test
+    void finds_the_programs_of_a_static_engine() throws Exception {
+        stubProgram("systemctl", "exit 3");
+        stubProgram("runc", "exit 0");
+        Path runc = Files.copy(
+                root.resolve("bin/runc"),
+                Files.createDirectory(root.resolve("static")).resolve("runc"));
+
+        assertThat(collectFacts().path("runc")).hasValue(runc.toString());
+    }
+
+    @Test
     void does_not_query_a_stopped_engine() throws Exception {
         stubProgram("systemctl", "exit 3");
 
@@ -137,7 +149,10 @@ class AuditProbeTest {
 
     /** Runs the script with the systemd marker directory redirected to an existing one, as on a systemd host. */
     private CommandResult run() throws IOException, InterruptedException {
-        String line = AuditProbe.COMMAND.line().replace("/run/systemd/system", root.toString());
+        String line = AuditProbe.COMMAND
+                .line()
+                .replace("/run/systemd/system", root.toString())
+                .replace(EngineFiles.STATIC_BINARIES, root.resolve("static").toString());
         Path errors = root.resolve("errors");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).redirectError(errors.toFile());
         builder.environment()

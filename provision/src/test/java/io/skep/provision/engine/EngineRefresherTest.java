@@ -151,6 +151,26 @@ class EngineRefresherTest {
         return ((Observed.Present) refresh(desired, stored)).values();
     }
 
+    @Test
+    void a_new_archive_is_not_drift_while_the_host_has_the_stored_one() throws Exception {
+        engine.host.stub("a".repeat(16) + " ]", 0, "").stub("b".repeat(16) + " ]", 1, "");
+        engine.host.stub("c".repeat(16) + " ]", 1, "").stub("test -L", 0, "");
+
+        assertThat(observedArchive(archive("b"), archive("a")))
+                .isEqualTo(archive("a").get("archive"));
+        assertThat(observedArchive(archive("b"), archive("c")).get("sha256")).isEqualTo(Values.text("another"));
+    }
+
+    private Entries observedArchive(Entries desired, Entries stored) throws InterruptedException {
+        return Values.entriesOf(((Observed.Present) refresh(desired, stored)).values(), "archive");
+    }
+
+    private static Entries archive(String digit) {
+        return Entries.of(Map.of(
+                "source", Values.text("archive"),
+                "archive", Values.textEntries(Map.of("file", digit + ".tgz", "sha256", digit.repeat(64)))));
+    }
+
     private Observed refresh(Entries desired, Entries stored) throws InterruptedException {
         return refresh(new FakeHostContext(directory).withHost("alpha", engine.host), desired, stored);
     }

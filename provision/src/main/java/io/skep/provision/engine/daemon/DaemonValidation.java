@@ -29,7 +29,8 @@ public final class DaemonValidation {
      * Reads two lines from standard input: the candidate, then the candidate with the invalid log level. Standard input
      * keeps secrets out of argument lists.
      */
-    public static final Command COMMAND = Command.readOnly("sh", "-c", TimeLimits.scaleScript("""
+    public static final Command COMMAND =
+            Command.readOnly("sh", "-c", EngineFiles.FIND_STATIC_BINARIES + TimeLimits.scaleScript("""
             IFS= read -r candidate && IFS= read -r aborting || exit 2
             if dockerd --help | grep -q -- '--validate'; then
               printf '%s' "$candidate" | timeout 30 dockerd --validate --config-file /dev/stdin 2>&1

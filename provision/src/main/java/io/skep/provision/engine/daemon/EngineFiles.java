@@ -29,6 +29,12 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
     /** The symbolic link to the version in use. */
     public static final String STATIC_BINARIES = STATIC_VERSIONS + "/current";
 
+    /**
+     * A line of shell that makes a script find the programs of a static engine, as its unit does. Only {@code docker}
+     * and {@code dockerd} are linked into the standard path, and dockerd validates that it can find {@code docker-proxy}.
+     */
+    public static final String FIND_STATIC_BINARIES = "PATH=" + STATIC_BINARIES + ":$PATH\n";
+
     public static final String DAEMON_JSON = "/etc/docker/daemon.json";
     public static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep.conf";
     static final String BACKUP_DIRECTORY = "/var/lib/skep/engine-before";

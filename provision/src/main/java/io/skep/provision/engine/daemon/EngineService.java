@@ -16,7 +16,8 @@ public final class EngineService {
     /**
      * Validates {@code daemon.json}. Succeeds without checking on engines before 23.0, which lack {@code --validate}.
      */
-    public static final Command VALIDATE = Command.mutating("sh", "-c", """
+    public static final Command VALIDATE =
+            Command.mutating("sh", "-c", EngineFiles.FIND_STATIC_BINARIES + """
             [ -s %1$s ] || exit 0
             dockerd --help | grep -q -- '--validate' || exit 0
             dockerd --validate --config-file %1$s 2>&1
