@@ -21,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The status of the engine on a host.
  *
  * @param installed whether dockerd is installed
+ * @param snap whether the host has Docker's snap instead, which skep cannot manage
  * @param binaryVersion the version of the installed dockerd binary, or empty if unknown
  * @param installIncomplete whether the installation of its packages is in progress or was interrupted
  * @param changePending whether an earlier change of its settings was interrupted
@@ -28,6 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record EngineStatus(
         boolean installed,
+        boolean snap,
         String binaryVersion,
         boolean installIncomplete,
         boolean changePending,
@@ -39,7 +41,7 @@ public record EngineStatus(
     /** Starting dockerd for its version costs as much as all the rest, so the engine answers if it runs that very file. */
     private static final String SCRIPT =
             """
-            command -v dockerd > /dev/null || exit 0
+            command -v dockerd > /dev/null || { [ ! -d /var/snap/docker/current ] || echo snap; exit 0; }
             server=
             if %s; then
               server=$(timeout 30 docker version --format '{{json .Server}}')
@@ -128,6 +130,7 @@ public record EngineStatus(
         Matcher binary = BINARY_VERSION.matcher(lines.getOrDefault("installed", ""));
         return new EngineStatus(
                 lines.containsKey("installed"),
+                lines.containsKey("snap"),
                 binary.find() ? binary.group(1) : "",
                 lines.containsKey("unfinished"),
                 lines.containsKey("pending"),

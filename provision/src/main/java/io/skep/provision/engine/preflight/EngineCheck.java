@@ -144,6 +144,7 @@ record EngineCheck(
             change.swarmProblem(version).ifPresent(problems::add);
         }
         if (!status.installed()) {
+            InstallEngine.checkNoSnap(host, status);
             problems.addAll(unknownOptions(host.name(), desired));
             if (installs && changesExistingNodes && desired.version().isPresent() && problems.isEmpty()) {
                 checkVersionAvailable(host, desired);

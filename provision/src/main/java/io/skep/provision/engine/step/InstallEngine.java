@@ -64,6 +64,7 @@ public record InstallEngine(
         EngineStatus after = before;
         boolean alreadyInstalled = !isRequired(host, before, desired);
         if (!alreadyInstalled) {
+            checkNoSnap(host, before);
             HostFacts facts = host.facts();
             EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
             checkOrigin(host, installer, before, desired);
@@ -129,6 +130,15 @@ public record InstallEngine(
                         .filter(constraint -> !EngineVersion.matches(constraint, status.binaryVersion()))
                         .isPresent()
                 || needsReplacement(host, desired);
+    }
+
+    /** Fails if the host has Docker's snap. A second engine would compete with it for the socket and the firewall. */
+    public static void checkNoSnap(EngineHost host, EngineStatus status) {
+        if (status.snap()) {
+            throw new UserError(host.name() + ": Docker is installed as a snap, which skep can neither manage nor run"
+                    + " another engine beside. Copy the data that you need out of /var/snap/docker, and run"
+                    + " `snap remove docker` on the host, which deletes its containers and volumes");
+        }
     }
 
     /**

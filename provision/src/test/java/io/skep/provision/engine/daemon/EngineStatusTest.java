@@ -25,6 +25,7 @@ class EngineStatusTest {
         assertThat(status)
                 .isEqualTo(new EngineStatus(
                         true,
+                        false,
                         "26.1.5+dfsg1",
                         false,
                         true,
@@ -45,7 +46,8 @@ class EngineStatusTest {
 
     @Test
     void empty_output_means_not_installed() {
-        assertThat(EngineStatus.parse("")).isEqualTo(new EngineStatus(false, "", false, false, Optional.empty()));
+        assertThat(EngineStatus.parse(""))
+                .isEqualTo(new EngineStatus(false, false, "", false, false, Optional.empty()));
     }
 
     @Test
@@ -69,7 +71,7 @@ class EngineStatusTest {
         assertThat(EngineStatus.COMMAND.mutates()).isFalse();
         assertThat(EngineStatus.COMMAND.line().lines())
                 .containsSubsequence(
-                        "sh -c 'command -v dockerd > /dev/null || exit 0",
+                        "sh -c 'command -v dockerd > /dev/null || { [ ! -d /var/snap/docker/current ] || echo snap; exit 0; }",
                         "if [ ! -d /run/systemd/system ] || [ -e /etc/docker/skep-rootless ] || systemctl is-active --quiet docker; then",
                         "fi");
         assertThat(EngineStatus.COMMAND.line()).contains("[ ! -e /var/lib/skep/engine-before ] || echo pending");

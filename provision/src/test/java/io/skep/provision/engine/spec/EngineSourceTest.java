@@ -7,14 +7,17 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.LocalShell;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.FakeEngineHost;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,6 +60,22 @@ class EngineSourceTest {
                 .anySatisfy(
                         problem -> assertThat(problem).contains("version \">= 28\" is not valid. Use a full version"))
                 .hasSize(2);
+    }
+
+    @Test
+    void installs_no_engine_beside_the_snap(@TempDir Path directory) throws Exception {
+        String script = EngineStatus.COMMAND
+                .line()
+                .replace("command -v dockerd", "false")
+                .replace("/var/snap/docker/current", directory.toString());
+        FakeEngineHost engine = FakeEngineHost.runningVersion("28.5.2");
+        engine.host.stub(
+                EngineStatus.COMMAND, 0, new LocalShell(directory).run(script).output());
+
+        assertThatThrownBy(() -> install(engine, DOCKER_SOURCE))
+                .isInstanceOf(UserError.class)
+                .hasMessageContainingAll("alpha: Docker is installed as a snap", "`snap remove docker`");
+        assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
