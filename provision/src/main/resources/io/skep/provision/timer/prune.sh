@@ -19,7 +19,8 @@ case $swarm in
     'active false' | 'inactive false') ;;
     *) echo "nothing is pruned while the node is ${swarm% *}" >&2; exit 1 ;;
 esac
-ids=$(docker image ls --quiet --no-trunc)
+# From 29, the CLI lists images without a tag only on request, and those that a swarm pulls into the classic store have none.
+ids=$(docker image ls --quiet --no-trunc && docker image ls --quiet --no-trunc --filter dangling=true)
 images=$([ -z "$ids" ] ||
     docker image inspect --format 'image {{.ID}} {{join .RepoTags " "}} {{join .RepoDigests " "}}' $ids || :)
 ids=$(docker container ls --all --quiet)

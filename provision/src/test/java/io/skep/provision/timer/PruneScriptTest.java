@@ -16,15 +16,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the script on days that the test chooses, against a stub that prints what Docker's CLI does. */
+/** Runs the script on days that the test chooses, against a stub that prints what the CLI of Docker 29 does. */
 class PruneScriptTest {
 
     private static final String DOCKER = """
             case "$1 $2" in
               'info '*) cat swarm ;;
               'service ls') [ ! -e no-quorum ] && echo id ;;
+              'image ls') if [ "$6" = dangling=true ]; then grep '  '; else grep -v '  '; fi < images | cut -d ' ' -f 2 ;;
               *' ls') echo id ;;
-              'image inspect') [ $3 = --format ] && cat images ;;
+              'image inspect') [ $3 = --format ] && shift 4 && for id; do grep -w "^image $id" images; done ;;
               *' inspect') cat $1s ;;
               'events '*) cat events ;;
               'builder prune') ;;

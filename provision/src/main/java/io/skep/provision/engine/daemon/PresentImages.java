@@ -31,12 +31,20 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record PresentImages(Set<String> ids, Map<String, String> tags, boolean usesContainerdStore) {
 
-    public static final Command COMMAND =
-            Command.readOnly("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
+    /** Lists each image's ID with its tags. From 29, the CLI hides images without a tag unless it is asked for all. */
+    public static final Command COMMAND = Command.readOnly(
+            "docker", "image", "ls", "--all", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
     /** Lists each image's ID with the {@code repository@digest} under which a registry has it, if any. */
     public static final Command DIGESTS = Command.readOnly(
-            "docker", "image", "ls", "--digests", "--no-trunc", "--format", "{{.ID}} {{.Repository}}@{{.Digest}}");
+            "docker",
+            "image",
+            "ls",
+            "--all",
+            "--digests",
+            "--no-trunc",
+            "--format",
+            "{{.ID}} {{.Repository}}@{{.Digest}}");
 
     /** What the IDs in archives stand for. An ID is a digest, so a large archive is read once for all hosts. */
     private static final Map<String, Map<String, ImageContent>> ARCHIVE_CONTENTS = new ConcurrentHashMap<>();
