@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +26,14 @@ public record TaskFailures(int count, String lastError) {
      * also be twice the lifetime of the longest-lived failed task.
      */
     private static final Duration RECOVERY_PERIOD = Duration.ofMinutes(10);
+
+    /**
+     * The errors that a restore of the swarm causes: the containers of the backup's tasks are gone, and it holds back new
+     * ones by making the engine's {@code containers} directory read-only. Neither says anything about the task that runs
+     * in their place.
+     */
+    private static final Pattern RESTORE_ERROR =
+            Pattern.compile("^No such container: |mkdir \\S*/containers/\\p{XDigit}+: read-only file system");
 
     /**
      * Finds the unrecovered failures of a service.
@@ -53,6 +62,8 @@ public record TaskFailures(int count, String lastError) {
                 .takeWhile(task ->
                         task.template().equals(template) && !task.state().equals("shutdown"))
                 .filter(TaskFailures::hasCrashed)
+                .filter(task -> !(slot.getLast().isRunning()
+                        && RESTORE_ERROR.matcher(task.error()).find()))
                 .toList();
         Duration recoveryPeriod = failed.stream()
                 .limit(failed.size() > 1 ? failed.size() : 0)

@@ -49,6 +49,17 @@ class TaskFailuresTest {
         assertThat(failuresAt(2, done)).isEqualTo(TaskFailures.NONE);
     }
 
+    @Test
+    void tasks_that_a_restore_failed_do_not_count_once_one_runs() {
+        ObjectNode gone = task(0, 0, "failed");
+        gone.withObjectProperty("Status").put("Err", "No such container: web.1.gp3y2foz");
+        ObjectNode held = task(0, 1, "rejected");
+        held.withObjectProperty("Status").put("Err", "mkdir /var/lib/docker/containers/5c3a1f: read-only file system");
+
+        assertThat(failuresAt(3, gone, held, task(2, 2, "running"))).isEqualTo(TaskFailures.NONE);
+        assertThat(failuresAt(3, gone, held, task(2, 2, "ready")).count()).isEqualTo(2);
+    }
+
     private static TaskFailures failuresAt(int minute, ObjectNode... tasks) {
         return TaskFailures.of(Stream.of(tasks).map(SwarmTask::new).toList(), minute(minute));
     }
