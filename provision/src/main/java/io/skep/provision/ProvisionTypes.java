@@ -14,6 +14,7 @@ import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
 import io.skep.provision.engine.rules.EngineRestartWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
+import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortWarning;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.FirewallType;
@@ -83,6 +84,7 @@ public final class ProvisionTypes {
                 new BundledImagesRule(),
                 new ManagerProxyWarning(),
                 new DataRootWarning(),
+                new VersionWarnings(),
                 new CloudMtuWarning(),
                 new ClosedPortWarning(),
                 new SettingsCheck(),

@@ -40,7 +40,6 @@ import io.skep.swarm.rules.DisruptionBatches;
 import io.skep.swarm.rules.DistinctPorts;
 import io.skep.swarm.rules.DistinctSubnets;
 import io.skep.swarm.rules.DrainsBeforeRollouts;
-import io.skep.swarm.rules.EncryptedOverlayCompatibility;
 import io.skep.swarm.rules.EngineBeforeSwarm;
 import io.skep.swarm.rules.ForbidSwarmReplacement;
 import io.skep.swarm.rules.KeepQuorum;
@@ -143,7 +142,6 @@ public final class SwarmTypes {
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new KeepQuorum(),
-                new EncryptedOverlayCompatibility(),
                 new DisruptionBatches(),
                 new OneManagerEngineAtATime(),
                 new RequireManagerUnlock(),

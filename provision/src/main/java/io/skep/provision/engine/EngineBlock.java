@@ -14,8 +14,8 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.engine.spec.KnownBadVersion;
 import io.skep.provision.engine.spec.PruneSpec;
+import io.skep.provision.engine.spec.VersionNote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -121,7 +121,7 @@ public final class EngineBlock implements BlockType {
                 .forEach(problem -> block.diagnostics()
                         .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));
         SourceRange version = block.sourceRanges().getOrDefault(EngineSpec.VERSION, block.range());
-        KnownBadVersion.warning(block.address(), block.body(), version).ifPresent(block.diagnostics()::add);
+        VersionNote.warnings(block.address(), block.body(), version).forEach(block.diagnostics()::add);
         return List.of();
     }
 }

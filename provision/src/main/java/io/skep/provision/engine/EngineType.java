@@ -38,7 +38,7 @@ import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.FirewallBackend;
-import io.skep.provision.engine.spec.KnownBadVersion;
+import io.skep.provision.engine.spec.VersionNote;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
@@ -94,7 +94,7 @@ public final class EngineType
         for (String problem : EngineSpecReader.validate(engineBody)) {
             diagnostics.error("Invalid engine settings", hostAddress + ": " + problem + ".", range);
         }
-        KnownBadVersion.warning(hostAddress, engineBody, versionRange).ifPresent(diagnostics::add);
+        VersionNote.warnings(hostAddress, engineBody, versionRange).forEach(diagnostics::add);
         TreeSet<Address> dependencies = new TreeSet<>(dependsOn);
         dependencies.add(hostAddress);
         return new Resource(hostAddress.as(KIND), EngineSpecReader.read(engineBody), dependencies, range.toString());

@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The fields that this module reads from the resources of other modules. */
 public final class TopologyFacts {
@@ -72,7 +73,9 @@ public final class TopologyFacts {
             Optional<Long> mtu,
             @Named("mtu") Value rawMtu,
             boolean ingress,
-            Optional<String> subnet) {
+            boolean encrypted,
+            Optional<String> subnet,
+            @Named("pool") List<Pool> pools) {
         private static final SpecReader<Network> READER = SpecReader.of(Network.class);
 
         public static Network of(Entries spec) {
@@ -81,6 +84,38 @@ public final class TopologyFacts {
 
         public boolean isOverlay() {
             return driver.equals("overlay");
+        }
+
+        public boolean hasIpv6Subnet() {
+            return Stream.concat(subnet.stream(), pools.stream().map(Pool::subnet))
+                    .anyMatch(text -> text.contains(":"));
+        }
+    }
+
+    /** A network's {@code pool} block. */
+    public record Pool(String subnet) {}
+
+    /** A service's spec. */
+    public record Service(
+            @Named("mount") List<Mount> mounts,
+            @Named("port") List<Port> ports) {
+        private static final SpecReader<Service> READER = SpecReader.of(Service.class);
+
+        public record Mount(String source) {}
+
+        public record Port(String mode) {}
+
+        public static Service of(Entries spec) {
+            return READER.read(spec);
+        }
+
+        /** Returns whether it mounts the engine's socket, or the directory that holds it. */
+        public boolean mountsEngineSocket() {
+            return mounts.stream().anyMatch(mount -> mount.source().matches("(/var)?/run(/|/docker\\.sock)?"));
+        }
+
+        public boolean usesRoutingMesh() {
+            return ports.stream().anyMatch(port -> !port.mode().equals("host"));
         }
     }
 }

@@ -149,30 +149,6 @@ class DisruptionBatchesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "28.5.2, 29.0, true, 1",
-        "5:29.1-1, 28.5, true, 1",
-        "28.5.2, 29.0, false, 0",
-        "26.1, 28.5, true, 0",
-        "'', 29, true, 0"
-    })
-    void warns_about_encrypted_networks_that_the_upgrade_disrupts(
-            String before, String after, boolean encrypted, int warnings) {
-        plan.withDesired(Address.of("network", "front"), Entries.NONE.with("encrypted", Values.bool(encrypted)))
-                .withDesired(Fleet.node("a"), Fleet.spec("worker"))
-                .withChange(new Change.Update(
-                        Address.of("engine", "a"),
-                        Entries.NONE.with("version", Values.text(before)),
-                        Entries.NONE.with("version", Values.text(after)),
-                        List.of(versionDifference())));
-
-        assertThat(graph.applyRules(plan, new EncryptedOverlayCompatibility()))
-                .hasSize(warnings)
-                .allSatisfy(diagnostic -> assertThat(diagnostic.detail())
-                        .contains("network.front", "Docker Engine 29", "moves a across"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
         "version, true",
         "log_opts[\"max-size\"], true",
         "tls.certificate, true",

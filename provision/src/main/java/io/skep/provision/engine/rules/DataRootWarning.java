@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.VersionNote.Topic;
 import java.util.List;
 
 /**
@@ -57,7 +58,7 @@ public final class DataRootWarning implements PlanCheck {
                 .filter(driver -> !driver.equals("overlayfs"))
                 .isPresent();
         boolean recent = engine.version()
-                .map(version -> version.matches("\\D*(29|[3-9]\\d)(\\D.*)?"))
+                .map(Topic.CONTAINERD_STORE::covers)
                 .orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
         return engine.knownOptions().features().containerdSnapshotter().orElse(recent && !classicDriver);
     }

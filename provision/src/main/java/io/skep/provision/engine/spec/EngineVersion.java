@@ -3,6 +3,7 @@ package io.skep.provision.engine.spec;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Matches engine versions against constraints. A constraint is a full version, a prefix or a range. As in Terraform,
@@ -38,19 +39,33 @@ public final class EngineVersion {
                 : version.equals(constraint) || upstream.equals(constraint) || hasVersionPrefix(upstream, constraint);
     }
 
+    /** Returns whether a version or a constraint starts with a number. */
+    public static boolean isKnown(String version) {
+        return parseNumbers(commonPrefix(version)).length > 0;
+    }
+
     /**
-     * Returns whether a version, or every version that a constraint allows, is older than a major version. Returns
-     * false if the text does not start with a number.
+     * Returns whether a version is in a range that includes both ends. A constraint stands for the newest version that it
+     * allows, which is what skep installs. So does the upper end, which may be empty.
      */
-    public static boolean isBefore(int major, String version) {
-        int[] numbers = parseNumbers(commonPrefix(version));
-        return numbers.length > 0 && numbers[0] < major;
+    static boolean isBetween(String first, String last, String version) {
+        int[] numbers = newestOf(commonPrefix(version));
+        return isKnown(version)
+                && Arrays.compare(parseNumbers(first), numbers) <= 0
+                && Arrays.compare(numbers, newestOf(last)) <= 0;
+    }
+
+    private static int[] newestOf(String prefix) {
+        int[] given = parseNumbers(prefix);
+        return IntStream.range(0, 3)
+                .map(index -> index < given.length ? given[index] : Integer.MAX_VALUE)
+                .toArray();
     }
 
     /**
      * Returns the prefix shared by all versions that a constraint allows, such as {@code 28.5} for {@code ~> 28.5.1}.
      */
-    static String commonPrefix(String constraint) {
+    private static String commonPrefix(String constraint) {
         Matcher range = RANGE.matcher(constraint);
         return range.matches() ? range.group(1).replaceFirst("\\.\\d+$", "") : withoutEpoch(constraint);
     }

@@ -20,8 +20,7 @@ public final class FirewallBackend {
      * @param version the engine's version or a constraint; empty if it is not known
      */
     public static boolean isRefusedInSwarm(Function<String, String> settings, String version) {
-        boolean hasFeature = !EngineVersion.isBefore(29, version)
-                && !EngineVersion.commonPrefix(version).matches("29\\.[0-5](\\D.*)?");
+        boolean hasFeature = !VersionNote.Topic.SWARM_NFTABLES.excludes(version);
         return settings.apply(KEY).equals("nftables")
                 && !settings.apply("iptables").equals("false")
                 && !(hasFeature && settings.apply("features.swarm-nftables").equals("true"));

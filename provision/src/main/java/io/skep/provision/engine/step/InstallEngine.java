@@ -21,6 +21,7 @@ import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
@@ -338,7 +339,6 @@ public record InstallEngine(
      */
     private record ImageStoreCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
 
-        private static final int FIRST_CONTAINERD_VERSION = 29;
         private static final String FEATURES = "features";
         private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
 
@@ -349,9 +349,8 @@ public record InstallEngine(
         void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
             Optional<EngineStatus.Running> engineWithData = status.daemon()
                     .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
-                    .filter(running -> !EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, running.version()));
-            Optional<String> olderVersion =
-                    nextVersion.filter(version -> EngineVersion.isBefore(FIRST_CONTAINERD_VERSION, version));
+                    .filter(running -> !Topic.CONTAINERD_STORE.excludes(running.version()));
+            Optional<String> olderVersion = nextVersion.filter(Topic.CONTAINERD_STORE::excludes);
             if (engineWithData.isEmpty() || olderVersion.isEmpty() || isStoreConfigured()) {
                 return;
             }

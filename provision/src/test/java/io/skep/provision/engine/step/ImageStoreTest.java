@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.FakeEngineHost;
-import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class ImageStoreTest {
         "'', false",
     })
     void compares_a_version_with_29_by_its_major_number(String version, boolean expected) {
-        assertThat(EngineVersion.isBefore(29, version)).isEqualTo(expected);
+        assertThat(Topic.CONTAINERD_STORE.excludes(version)).isEqualTo(expected);
     }
 
     private static void install(FakeEngineHost engine, Entries spec) throws Exception {

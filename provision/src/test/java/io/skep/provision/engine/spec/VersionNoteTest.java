@@ -6,34 +6,51 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.Specs;
+import io.skep.provision.engine.spec.VersionNote.Topic;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class KnownBadVersionsTest {
+class VersionNoteTest {
 
     @Test
     void every_entry_has_a_date_a_source_and_a_description() {
-        assertThat(KnownBadVersion.all()).isNotEmpty().allSatisfy(bad -> {
-            assertThat(bad.version()).matches("\\d+(\\.\\d+)*");
-            assertThat(bad.date()).matches("20\\d\\d-\\d\\d-\\d\\d");
-            assertThat(bad.source()).startsWith("https://");
-            assertThat(bad.description()).isNotBlank();
+        assertThat(VersionNote.all()).extracting(VersionNote::topic).containsAll(List.of(Topic.values()));
+        assertThat(VersionNote.all()).allSatisfy(note -> {
+            assertThat(note.versions()).allMatch(range -> range.matches("\\d+(\\.\\d+)*(-[\\d.]*)?"));
+            assertThat(note.date()).matches("20\\d\\d-\\d\\d-\\d\\d");
+            assertThat(note.source()).matches("https://\\S+|seen on \\d.*");
+            assertThat(note.effect()).isNotBlank();
+            assertThat(note.remedy()).endsWith(".");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "25.0.12, false", "25.0.13, true", "25.0.15, false", "28.2.1, false", "28.2, true", "28.5, false",
+                "29.0.0, true",
+        "~> 29.0.1, true", "5:29.1-1, true", "29.2.0, true", "29.2.1, false", "29.2, false", "29, false", "'', false"
+    })
+    void a_constraint_stands_for_its_newest_version(String version, boolean covered) {
+        assertThat(Topic.ENCRYPTION.covers(version)).isEqualTo(covered);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28.2", "28.2.2", "28.2.2+dfsg1-1", "5:28.2.1-1~debian.12~bookworm", "~> 28.2.1"})
     void finds_a_bad_version_in_any_notation(String version) {
-        assertThat(KnownBadVersion.find(version))
-                .hasValueSatisfying(bad -> assertThat(bad.version()).isEqualTo("28.2"));
+        assertThat(VersionNote.all())
+                .filteredOn(note -> note.topic() == Topic.BROKEN && note.covers(version))
+                .extracting(VersionNote::describeVersions)
+                .containsExactly("28.2");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28", "28.20", "28.3.0", "20.10.24", "~> 28.2", ""})
     void does_not_flag_other_versions(String version) {
-        assertThat(KnownBadVersion.find(version)).isEmpty();
+        assertThat(Topic.BROKEN.covers(version)).isFalse();
     }
 
     @Test

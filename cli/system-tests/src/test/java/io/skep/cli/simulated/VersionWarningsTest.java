@@ -1,0 +1,133 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which notes on engine versions a plan lists. The fleet starts with 27.5. */
+class VersionWarningsTest {
+
+    private static final String VAULT = "network \"vault\" { encrypted = true }\n";
+    private static final String SPLIT = "Encrypted networks are partitioned";
+    private static final String VERSION = "version = \"27.5\"";
+    private static final String EDGE = """
+            service "edge" {
+              image = "edge:1"
+              mount {
+                type   = "bind"
+                source = "/var/run/docker.sock"
+                target = "/var/run/docker.sock"
+              }
+              port { target = 80 }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "28.5, 29.0, true",
+        "29.0, 28.5, true",
+        "29.0, 29.7.2, true",
+        "~> 28.5, ~> 29.0.1, true",
+        "28.5, 29.7.2, false",
+        "29.0, 29.1, false",
+        "27.5, 28.5, false"
+    })
+    void encrypted_networks_are_split_only_between_the_two_sides(String before, String after, boolean split)
+            throws IOException {
+        Fleet fleet = new Fleet(directory, VAULT);
+        fleet.edit("27.5", before);
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit(before, after);
+
+        assertThat(fleet.runSuccessfully("plan").contains("This concerns network.vault"))
+                .isEqualTo(split);
+    }
+
+    @Test
+    void a_new_node_from_the_other_side_is_named_unless_its_version_is_unknown() throws IOException {
+        Fleet fleet = new Fleet(directory, VAULT);
+        fleet.edit("swarm {}", """
+                swarm {}
+                host "late" {
+                  driver "simulated" {}
+                  engine { version = "29.0" }
+                  swarm { role = "worker" }
+                }""");
+        assertThat(fleet.runSuccessfully("plan")).contains(SPLIT, "29.0 to 29.2.0 runs on late, and another version");
+
+        fleet.edit("version = \"29.0\"", "");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain(SPLIT);
+    }
+
+    @Test
+    void only_the_plan_that_upgrades_lists_faults_and_only_those_that_concern_the_topology() throws IOException {
+        Fleet fleet = new Fleet(directory, "network \"plain\" {}");
+        fleet.edit("27.5", "29.0");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("issues/53141")
+                .doesNotContain(SPLIT, "socket", "routing mesh", "open files", "401");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
+    }
+
+    @Test
+    void an_upgrade_to_29_names_the_services_on_the_socket_until_old_clients_are_allowed() throws IOException {
+        Fleet fleet = new Fleet(directory, EDGE);
+        fleet.edit("27.5", "29.0");
+        assertThat(fleet.runSuccessfully("plan"))
+                .contains("The socket is mounted by service.edge", "min-api-version", "through the routing mesh");
+
+        fleet.edit("version = \"29.0\"", "version = \"29.0\"  options = { min-api-version = \"1.24\" }");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("The socket is mounted");
+    }
+
+    @Test
+    void dockers_newest_packages_lower_the_limit_of_open_files() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit(VERSION, "source = \"docker\"");
+
+        assertThat(fleet.runSuccessfully("plan")).contains("limit of open files", "default-ulimits");
+    }
+
+    @Test
+    void an_archive_has_the_version_in_its_name() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit(VERSION, """
+
+                source = "archive"
+                archive {
+                  url    = "https://mirror.example.org/docker-29.0.0.tgz"
+                  sha256 = "%s"
+                }
+                """.formatted("a".repeat(64)));
+        assertThat(fleet.runSuccessfully("plan")).contains("issues/51491").doesNotContain("version is not known");
+
+        fleet.edit("docker-29.0.0.tgz", "engine.tgz");
+        assertThat(fleet.runSuccessfully("plan")).contains("The new engine's version is not known");
+    }
+
+    @Test
+    void a_new_overlay_with_an_ipv6_subnet_gets_a_warning() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                network "both" {
+                  ipv6 = true
+                  pool { subnet = "10.8.0.0/24" }
+                  pool { subnet = "fd00:8::/64" }
+                }
+                """);
+        fleet.edit("27.5", "28.5");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("IPv6 subnet");
+
+        fleet.edit("fd00:8", "fd00:9");
+        assertThat(fleet.runSuccessfully("plan"))
+                .contains("This plan creates network.both on Docker Engine 28.5 to 29.7");
+    }
+}

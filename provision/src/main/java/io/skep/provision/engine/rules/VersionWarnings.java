@@ -1,0 +1,170 @@
+package io.skep.provision.engine.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanCheck;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.spec.VersionNote;
+import io.skep.provision.facts.TopologyFacts.Network;
+import io.skep.provision.facts.TopologyFacts.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Lists the {@link VersionNote}s that concern a plan, by the versions that run and that will run. */
+public final class VersionWarnings implements PlanCheck {
+
+    @Override
+    public List<Diagnostic> check(PlanContext context) {
+        List<EngineMove> engines = context.addresses(Kinds.ENGINE).stream()
+                .map(engine -> EngineMove.of(context, engine))
+                .toList();
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (VersionNote note : VersionNote.all()) {
+            new Check(context, engines, note).warning().ifPresent(warnings::add);
+        }
+        String unnamed = hosts(
+                engines,
+                engine -> engine.installs()
+                        && engine.spec().comesFrom(EngineSource.ARCHIVE)
+                        && !engine.before().isEmpty()
+                        && engine.after().isEmpty());
+        if (!unnamed.isEmpty()) {
+            warnings.add(Diagnostic.warning(
+                            "The new engine's version is not known",
+                            "The name of the archive for " + unnamed
+                                    + " has no version, so this plan cannot warn of that version's known issues.")
+                    .withHint("Set version in the engine block."));
+        }
+        return warnings;
+    }
+
+    private static String hosts(List<EngineMove> engines, Predicate<EngineMove> test) {
+        return engines.stream().filter(test).map(EngineMove::host).collect(Collectors.joining(", "));
+    }
+
+    /** Decides whether one note concerns the plan. */
+    private record Check(PlanContext context, List<EngineMove> engines, VersionNote note) {
+
+        Optional<Diagnostic> warning() {
+            return switch (note.topic()) {
+                // A version in the topology has a warning at its line.
+                case BROKEN ->
+                    fault(engine -> engine.spec().version().filter(note::covers).isEmpty());
+                case FAULT -> fault(EngineMove::inSwarm);
+                case ROUTING_MESH ->
+                    fault(EngineMove::inSwarm)
+                            .filter(_ -> !services(Service::usesRoutingMesh).isEmpty());
+                case OPEN_FILES ->
+                    fault(engine -> EngineMove.hasDockersPackages(engine.spec()) && enters(engine, "default-ulimits"));
+                case SOCKET_CLIENTS -> socketClients();
+                case ENCRYPTION -> encryption();
+                case IPV6_OVERLAY -> ipv6Overlays();
+                case CONTAINERD_STORE, SWARM_NFTABLES -> Optional.empty();
+            };
+        }
+
+        private Optional<Diagnostic> fault(Predicate<EngineMove> concerned) {
+            String hosts = hosts(engines, engine -> receives(engine) && concerned.test(engine));
+            return hosts.isEmpty()
+                    ? Optional.empty()
+                    : warning("Engine version has a known issue", hosts + " will run " + versions() + ", with which");
+        }
+
+        private Optional<Diagnostic> socketClients() {
+            String hosts =
+                    hosts(engines, engine -> engine.inSwarm() && receives(engine) && enters(engine, "min-api-version"));
+            List<Address> clients = hosts.isEmpty() ? List.of() : services(Service::mountsEngineSocket);
+            return clients.isEmpty()
+                    ? Optional.empty()
+                    : warning(
+                            "The new engine may refuse services that use its socket",
+                            "The socket is mounted by " + names(clients) + ". " + hosts + " will run " + versions()
+                                    + ", with which");
+        }
+
+        private Optional<Diagnostic> encryption() {
+            List<EngineMove> nodes =
+                    engines.stream().filter(EngineMove::inSwarm).toList();
+            List<Address> networks = networks(Network::encrypted);
+            String inside = hosts(nodes, node -> node.versions().anyMatch(note::covers));
+            String outside = hosts(nodes, node -> node.versions().anyMatch(this::isOutside));
+            boolean splits = nodes.size() > 1 && !inside.isEmpty() && !outside.isEmpty() && !networks.isEmpty();
+            boolean changes = nodes.stream().anyMatch(EngineMove::arrives)
+                    || networks.stream().anyMatch(this::isCreated);
+            return splits && changes
+                    ? warning(
+                            "Encrypted networks are partitioned while engine versions differ",
+                            "This concerns " + names(networks) + ". During or after this plan, " + versions()
+                                    + " runs on " + inside + ", and another version on " + outside + ", so")
+                    : Optional.empty();
+        }
+
+        private Optional<Diagnostic> ipv6Overlays() {
+            List<Address> networks = networks(network -> network.isOverlay() && network.hasIpv6Subnet()).stream()
+                    .filter(this::isCreated)
+                    .toList();
+            return !networks.isEmpty() && engines.stream().anyMatch(node -> node.inSwarm() && note.covers(node.after()))
+                    ? warning(
+                            "Overlay network with an IPv6 subnet",
+                            "This plan creates " + names(networks) + " on " + versions() + ", with which")
+                    : Optional.empty();
+        }
+
+        private boolean receives(EngineMove engine) {
+            return engine.arrives() && note.covers(engine.after());
+        }
+
+        /** Returns whether an engine, or else the swarm that it joins, comes from outside the note's versions unprepared. */
+        private boolean enters(EngineMove engine, String preparingOption) {
+            boolean fromOutside = isOutside(engine.before())
+                    || (engine.joins()
+                            && engines.stream().anyMatch(node -> node.inSwarm() && isOutside(node.before())));
+            return fromOutside && !engine.spec().options().entries().containsKey(preparingOption);
+        }
+
+        private boolean isOutside(String version) {
+            return EngineVersion.isKnown(version) && !note.covers(version);
+        }
+
+        private boolean isCreated(Address address) {
+            return context.change(address) instanceof Change.Create
+                    || context.change(address) instanceof Change.Replace;
+        }
+
+        private List<Address> services(Predicate<Service> test) {
+            return matching(Kinds.SERVICE, spec -> test.test(Service.of(spec)));
+        }
+
+        private List<Address> networks(Predicate<Network> test) {
+            return matching(Kinds.NETWORK, spec -> test.test(Network.of(spec)));
+        }
+
+        private List<Address> matching(String kind, Predicate<Entries> test) {
+            return context.addresses(kind).stream()
+                    .filter(address -> context.spec(address).filter(test).isPresent())
+                    .toList();
+        }
+
+        private String versions() {
+            return "Docker Engine " + note.describeVersions();
+        }
+
+        private Optional<Diagnostic> warning(String summary, String introduction) {
+            return Optional.of(
+                    Diagnostic.warning(summary, introduction + " " + note.effect() + " (" + note.source() + ").")
+                            .withHint(note.remedy()));
+        }
+
+        private static String names(List<Address> addresses) {
+            return addresses.stream().map(Address::toString).collect(Collectors.joining(", "));
+        }
+    }
+}
