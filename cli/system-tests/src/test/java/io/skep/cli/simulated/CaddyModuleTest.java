@@ -3,12 +3,14 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what {@code skep/caddy} plans. {@code HttpsExampleTest} runs it with Caddy. */
+/** Tests what {@code skep/caddy} plans. {@code HttpsExampleTest} and {@code NewestCaddyTest} run it with Caddy. */
 class CaddyModuleTest {
 
     private static final String SITE = "\"app.example.org\" = { service = \"app\", port = 8080 }";
@@ -48,6 +50,40 @@ class CaddyModuleTest {
     }
 
     @Test
+    void the_proxy_restarts_when_it_leaves_a_staging_server() throws IOException {
+        fleet.edit("sites ", "acme = { directory = \"https://acme-staging-v02.example.org/dir\" }\n sites ");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("acme-staging-v02", "acme-v02");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .containsSubsequence("caddy-reload to converge: done", "Update service caddy-proxy ...");
+    }
+
+    @Test
+    void a_servers_block_replaces_the_modules_own_and_keeps_http3_off() throws IOException {
+        fleet.edit("sites ", "options = \"servers {\\ntrusted_proxies static private_ranges\\n}\"\n sites ");
+        assertThat(appliedCaddyfile()).containsOnlyOnce("servers {").contains("servers { protocols h1 h2 trusted");
+
+        fleet.edit("servers {", "servers :443 {");
+        assertThat(appliedCaddyfile())
+                .contains("servers { protocols h1 h2 }", "servers :443 { protocols h1 h2 trusted");
+
+        fleet.edit("trusted_proxies static private_ranges", "protocols h1");
+        assertThat(appliedCaddyfile()).contains("servers :443 { protocols h1 }");
+    }
+
+    @Test
+    void a_wildcard_needs_its_own_way_to_a_certificate() throws IOException {
+        assertRefused("app.example.org", "*.example.org", "A wildcard site gets no certificate");
+
+        fleet.edit("app.example.org", "http://*.example.org");
+        fleet.runSuccessfully("validate");
+        fleet.edit("http://", "");
+        fleet.edit("8080", "8080, directives = \"tls internal\"");
+        fleet.runSuccessfully("validate");
+    }
+
+    @Test
     void a_sensitive_directive_stays_hidden() throws IOException {
         fleet.edit("8080", "8080, directives = \"header X-Token ${program(\"expr\", \"4000000\", \"+\", \"711\")}\"");
 
@@ -70,6 +106,13 @@ class CaddyModuleTest {
         assertRefused("sites ", "acme = { ca_root = \"/ca.pem\" }\n sites ", "in one of the volumes");
         assertRefused("sites ", "volumes = { \"/data\" = \"files\" }\n sites ", "outside /config and /data");
         assertRefused("sites ", "data = \"./certificates\"\n sites ", "a volume's name or an absolute path");
+    }
+
+    private String appliedCaddyfile() {
+        fleet.runSuccessfully("apply", "-auto-approve");
+        String data =
+                fleet.swarm().objects("configs").getLast().at("/Spec/Data").asString();
+        return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
     }
 
     private void assertRefused(String right, String wrong, String message) throws IOException {

@@ -8,6 +8,18 @@ locals {
   # A Caddyfile may need the image or the volumes that it comes with. A proxy without them never gets it, even in a rollback.
   directory = "/config/${substr(sha256(jsonencode([var.image, var.volumes])), 0, 12)}"
 
+  # Caddy allows one servers block without an address, and a block with an address inherits nothing from it.
+  has_servers = can(regex("(?m)^\\s*servers\\s+\\{", var.options))
+  options = (
+    can(regex("(?m)^\\s*protocols\\s", var.options))
+    ? var.options
+    : replace(var.options, "/(?m)^[ \\t]*servers\\s.*\\{[ \\t]*$/", "$0\n\t\tprotocols h1 h2")
+  )
+
+  # From 2.7, Caddy keeps its certificates in memory through a reload, whichever ACME server issued them. No browser
+  # trusts those of a staging server, so the proxy restarts when it leaves one.
+  staging = can(regex("staging|test", var.acme.directory)) ? { ACME_STAGING = "true" } : {}
+
   mounts = concat(
     [{ source = "caddy-config", target = "/config", read_only = false }],
     [for target, source in var.volumes : { source = source, target = target, read_only = true }],
@@ -16,11 +28,12 @@ locals {
 
 config "caddyfile" {
   value = templatefile("${path.module}/Caddyfile.tftpl", {
-    socket    = "${local.directory}/admin.sock"
-    acme      = var.acme
-    options   = var.options
-    caddyfile = var.caddyfile
-    sites     = var.sites
+    socket      = "${local.directory}/admin.sock"
+    acme        = var.acme
+    options     = local.options
+    has_servers = local.has_servers
+    caddyfile   = var.caddyfile
+    sites       = var.sites
   })
 }
 
@@ -69,7 +82,7 @@ service "proxy" {
   constraints   = var.constraints
   networks      = var.networks
   endpoint_mode = "dnsrr"
-  env           = { XDG_DATA_HOME = "/data", XDG_CONFIG_HOME = "/config", DIRECTORY = local.directory }
+  env           = merge({ XDG_DATA_HOME = "/data", XDG_CONFIG_HOME = "/config", DIRECTORY = local.directory }, local.staging)
   sysctls       = var.sysctls
 
   # On a node that joins or returns, the job runs at the same time. The reload picks up what it stores while Caddy starts.
