@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -52,12 +53,18 @@ final class HostImage {
     String ensure(LabSettings settings, Site site) throws RemoteException, InterruptedException {
         String baseImage = name(settings.suite(), settings.kernel());
         List<Layer> layers = new ArrayList<>();
-        settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(baseImage, settings.suite(), suite)));
-        if (settings.withEngine().orElse(false)) {
-            layers.add(
-                    engineLayer(layers.isEmpty() ? baseImage : layers.getLast().image(), settings.suite()));
+        Optional<String> substitute = machine.suiteImage()
+                .filter(_ -> settings.engineSuite().isPresent() && settings.kernel() == LabKernel.SHARED);
+        if (substitute.isEmpty()) {
+            settings.engineSuite().ifPresent(suite -> layers.add(suiteLayer(baseImage, settings.suite(), suite)));
         }
-        String image = layers.isEmpty() ? baseImage : layers.getLast().image();
+        String image = layers.isEmpty()
+                ? substitute.orElse(baseImage)
+                : layers.getLast().image();
+        if (settings.withEngine().orElse(false)) {
+            layers.add(engineLayer(image, settings.suite()));
+            image = layers.getLast().image();
+        }
         if (exists(image)) {
             return image;
         }

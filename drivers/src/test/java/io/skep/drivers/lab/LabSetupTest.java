@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +63,7 @@ class LabSetupTest {
 
     private List<LocalSetup> requiredSetup(DockerCli docker, boolean root, Map<String, String> settings)
             throws InterruptedException {
-        return new LabDriver(docker, _ -> (_, _) -> {}, new LocalMachine(root, List.of(programs)))
+        return new LabDriver(docker, _ -> (_, _) -> {}, new LocalMachine(root, List.of(programs), Optional.empty()))
                 .localSetup(Values.textEntries(settings));
     }
 

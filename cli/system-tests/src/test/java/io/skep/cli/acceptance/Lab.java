@@ -117,7 +117,7 @@ record Lab(String topology) {
     }
 
     /**
-     * Makes Debian sid's engine available to apt on a trixie host, as if it had just been released. Returns its
+     * Makes Debian sid's engine, or that of {@code ./dev slow --engine}, available to apt on a trixie host, as if it had just been released. Returns its
      * version, such as {@code 28.5}.
      */
     String offerNewerEngine(String host) throws InterruptedException {
@@ -130,6 +130,13 @@ record Lab(String topology) {
                         + " && printf 'Package: *\\nPin: release a=unstable\\nPin-Priority: 100\\n\\n"
                         + "Package: docker.io docker-cli containerd runc\\nPin: release a=unstable\\n"
                         + "Pin-Priority: 500\\n' > /etc/apt/preferences.d/sid && apt-get -q update");
+        String archive = System.getenv("SKEP_TEST_ENGINE");
+        if (archive != null) {
+            String root = topology + "-" + host + ":/root/";
+            docker("cp", "--follow-link", archive, root + "engine.tgz");
+            docker("cp", System.getProperty("skep.home") + "/bin/offer-engine.sh", root);
+            exec(host, "/root/offer-engine.sh", "/root/engine.tgz");
+        }
         String newest = exec(host, "apt-cache", "madison", "docker.io").getFirst();
         return newest.replaceFirst("^[^|]*\\| *(\\d+\\.\\d+).*", "$1");
     }
