@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,6 +44,8 @@ final class FakeRoutes {
             503,
             "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one.");
 
+    private static final ApiVersion API_OF_29 = new ApiVersion(1, 52);
+
     private static final String DISTRIBUTION_PREFIX = "/distribution/";
 
     private static final Pattern VERSION_PREFIX = Pattern.compile("^/v[0-9.]+");
@@ -65,8 +68,15 @@ final class FakeRoutes {
         engine.recordRequest(method + " " + target + " " + (body.isMissingNode() ? "" : EngineJson.write(body)));
         String[] parts = target.split("\\?", 2);
         String path = VERSION_PREFIX.matcher(parts[0]).replaceFirst("");
-        if (path.startsWith("/services/") && !path.equals(parts[0])) {
-            FakeServices.clearNewerFields(body, ApiVersion.parse(parts[0].substring(2, parts[0].indexOf('/', 1))));
+        boolean asks29 = path.equals(parts[0])
+                || ApiVersion.parse(parts[0].substring(2, parts[0].indexOf('/', 1)))
+                                .compareTo(API_OF_29)
+                        >= 0;
+        if (!asks29
+                && path.startsWith("/services/")
+                && body.at("/TaskTemplate/Resources") instanceof ObjectNode resources) {
+            // An engine clears the fields that are newer than the request, without an error.
+            resources.remove(List.of("SwapBytes", "MemorySwappiness"));
         }
         Map<String, String> query = parseQuery(parts.length > 1 ? parts[1] : "");
         auth.ifPresent(text -> engine.registry().recordAuthHeader(path, text));
@@ -85,6 +95,15 @@ final class FakeRoutes {
             ObjectNode container = EngineJson.object();
             container.putObject("State").put("Running", running);
             return FakeResponse.ok(container);
+        }
+        if (asks29 && swarm != null && method.equals("GET") && path.startsWith("/networks/")) {
+            String id = path.substring("/networks/".length());
+            // The leader fails to report the status of a network that it has not allocated.
+            if (swarm.objects("networks").stream()
+                    .anyMatch(network -> FakeStore.idOf(network).equals(id)
+                            && network.path("Driver").asString("").isEmpty())) {
+                return FakeResponse.notFound("network " + id);
+            }
         }
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
             String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);

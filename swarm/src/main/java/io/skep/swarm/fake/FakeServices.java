@@ -2,7 +2,6 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.swarm.document.ServiceMode;
-import io.skep.swarm.engineapi.ApiVersion;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -141,14 +140,6 @@ final class FakeServices {
                 .valueStream()
                 .anyMatch(reference -> reference.has("Runtime")
                         && reference.path("ConfigID").asString("").equals(config));
-    }
-
-    /** Clears the swap settings in a request that is older than they are, as Docker Engine 29 does without an error. */
-    static void clearNewerFields(JsonNode spec, ApiVersion request) {
-        if (request.compareTo(new ApiVersion(1, 52)) < 0
-                && spec.at("/TaskTemplate/Resources") instanceof ObjectNode resources) {
-            resources.remove(List.of("SwapBytes", "MemorySwappiness"));
-        }
     }
 
     /** Returns the spec as the swarm stores and reports it. */

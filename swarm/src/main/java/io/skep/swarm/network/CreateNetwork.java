@@ -77,12 +77,11 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
      */
     private SwarmNetwork awaitAllocation(EngineApi manager, ApplyContext context, SwarmNetwork created)
             throws RemoteException, InterruptedException {
-        ApiPath path = created.apiPath();
         Backoff backoff = context.backoff(ALLOCATION_TIMEOUT, POLL_INTERVAL);
         SwarmNetwork network = created;
         while (!network.isAllocated()) {
             if (!backoff.awaitNext()) {
-                manager.delete(path);
+                manager.delete(created.apiPath());
                 throw new RemoteException(
                         "The swarm did not allocate addresses for network " + dockerName()
                                 + ", so skep removed the network. Its subnet may already be in use."
@@ -90,7 +89,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                                 + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }
-            network = new SwarmNetwork(manager.getObject(path));
+            network = SwarmNetwork.find(manager, created.id()).orElse(created);
         }
         return network;
     }

@@ -48,8 +48,15 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                 .filter(network -> network.name().equals(name));
     }
 
+    /** From API 1.52, inspecting a network that the leader has not allocated says that it does not exist. A list has it. */
     static Optional<SwarmNetwork> find(EngineReader engine, String id) throws RemoteException, InterruptedException {
-        return engine.find(ApiPath.to("/networks", id)).map(SwarmNetwork::new);
+        Optional<SwarmNetwork> inspected =
+                engine.find(ApiPath.to("/networks", id)).map(SwarmNetwork::new);
+        return inspected.isPresent()
+                ? inspected
+                : list(engine).stream()
+                        .filter(network -> network.id().equals(id))
+                        .findFirst();
     }
 
     static Optional<SwarmNetwork> ingress(EngineReader manager) throws RemoteException, InterruptedException {
