@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Values;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -60,11 +61,18 @@ record VmIdentity(Address resource, String id, List<String> resourceIds) {
                 .flatMap(lookup -> lookup.dependencies().getOrDefault(host.address(), new TreeSet<>()).stream());
         Map<String, Address> existing = new HashMap<>();
         Stream.concat(named.resources().stream(), dependencies)
-                .forEach(candidate -> idOf(context, candidate).ifPresent(id -> existing.putIfAbsent(id, candidate)));
+                // A move may also have changed the type, which is part of an ID.
+                .forEach(candidate -> Stream.concat(Stream.of(candidate), named.resources().stream())
+                        .flatMap(typed -> idOf(context, candidate, typed.kind()).stream())
+                        .forEach(id -> existing.putIfAbsent(id, candidate)));
         return Optional.ofNullable(existing.get(recorded.getFirst()))
                 .filter(_ -> existing.keySet().containsAll(recorded))
-                .map(vm ->
-                        new VmIdentity(vm, HostOutputs.of(host.outputs()).id().orElseThrow(), recorded));
+                .map(vm -> new VmIdentity(
+                        vm,
+                        HostOutputs.of(host.outputs()).id().orElseThrow(),
+                        recorded.stream()
+                                .flatMap(id -> idOf(context, Objects.requireNonNull(existing.get(id))).stream())
+                                .toList()));
     }
 
     /** Returns the settings with what the driver and the host's outputs need to know of this machine. */
@@ -88,6 +96,10 @@ record VmIdentity(Address resource, String id, List<String> resourceIds) {
 
     /** The VM's own ID will not do: it may be sensitive, an update may change it, and its successor may have the same. */
     static Optional<String> idOf(ReadContext context, Address resource) {
+        return idOf(context, resource, resource.kind());
+    }
+
+    private static Optional<String> idOf(ReadContext context, Address resource, String type) {
         Entries outputs = context.outputs(resource);
         if (!Kinds.isProviderResource(resource.kind()) || !Deciding.hasObject(outputs)) {
             return Optional.empty();
@@ -96,7 +108,7 @@ record VmIdentity(Address resource, String id, List<String> resourceIds) {
                 .<Value>map(Values::text)
                 .orElseGet(() -> ValueSchema.part(
                         ProviderObject.in(outputs).orElseThrow().value(), "id"));
-        return Optional.of(digest(context.ownership().lineage() + resource.kind() + ValuePrinter.print(identity)));
+        return Optional.of(digest(context.ownership().lineage() + type + ValuePrinter.print(identity)));
     }
 
     private static String digest(String text) {

@@ -25,9 +25,19 @@ import java.util.stream.Stream;
 /** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
 public final class SecretExtractor {
 
-    /** The fields that hold text of the user's own. The others hold names and options. */
-    private static final Set<String> FIELDS =
-            Set.of("env", "command", "args", "labels", "container_labels", "health", "log", "value");
+    /** The fields that hold text of the user's own. The others hold names and numbers. */
+    private static final Set<String> FIELDS = Set.of(
+            "env",
+            "command",
+            "args",
+            "labels",
+            "container_labels",
+            "health",
+            "log",
+            "mount",
+            "network",
+            "options",
+            "value");
 
     private static final String WORD = "passw|passphrase|secret|token|credential|(api|access|private).?key";
     private static final Pattern NAME =
@@ -101,7 +111,7 @@ public final class SecretExtractor {
         } else if (value instanceof Text(String text) && isSecret(name, text)) {
             String expression = expressions.containsKey(text)
                     ? expressions.get(text)
-                    : template(text)
+                    : template(name, text)
                             .orElseGet(
                                     () -> expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text)));
             replaced.add(owner + ": " + name
@@ -111,17 +121,23 @@ public final class SecretExtractor {
         return value;
     }
 
-    /** Returns a text as a template around a secret that the topology has, as for a URL, unless the rest holds another. */
-    private Optional<String> template(String text) {
-        return references.keySet().stream()
-                .filter(known -> text.contains(known) && !isSecret("", text.replace(known, "")))
-                .findFirst()
-                .map(known -> Stream.of(text.split(Pattern.quote(known), -1))
+    /** Returns a text as a template around the secrets that the topology has, as for a URL, unless the rest may hold another. */
+    private Optional<String> template(String name, String text) {
+        if (references.keySet().stream().noneMatch(text::contains)) {
+            return Optional.empty();
+        }
+        Pattern known =
+                Pattern.compile(references.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
+        String rest = known.matcher(text).replaceAll("\\$").replace(":$@", "@");
+        if (isSecret(rest.matches("\\w+://\\S*|Bearer \\$") ? "" : name, rest)) {
+            return Optional.empty();
+        }
+        return Optional.of(Stream.of(known.splitWithDelimiters(text, -1))
+                .map(part -> references.containsKey(part)
+                        ? "${" + references.get(part) + "}"
                         // Before an interpolation, a dollar sign would escape it.
-                        .map(part -> ValuePrinter.quote(part)
-                                .replaceAll("^\"|\"$", "")
-                                .replaceFirst("\\$+$", "\\${\"$0\"}"))
-                        .collect(Collectors.joining("${" + references.get(known) + "}", "\"", "\"")));
+                        : ValuePrinter.quote(part).replaceAll("^\"|\"$", "").replaceFirst("\\$+$", "\\${\"$0\"}"))
+                .collect(Collectors.joining("", "\"", "\"")));
     }
 
     private boolean isSecret(String name, String text) {

@@ -36,6 +36,8 @@ class SecretExtractorTest {
             OPTS             | -Dapi.key=abc              | var.web_opts
             DSN              | pg://ann:amber7walnut@db   | "pg://ann:${random_password.db.result}@db"
             PRICE            | "$amber7walnut             | "\\"${"$"}${random_password.db.result}"
+            JDBC             | a?password=amber7walnut&b  | "a?password=${random_password.db.result}&b"
+            SECRET_KEYS      | amber7walnut,OLDKEY123456  | var.web_secret_keys
             BOTH             | a=amber7walnut token=abc   | var.web_both
             PW               | amber7walnut               | random_password.db.result
             DB_PASSWORD_FILE | /run/secrets/db            | "/run/secrets/db"

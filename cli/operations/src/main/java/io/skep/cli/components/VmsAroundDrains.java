@@ -132,7 +132,9 @@ final class VmsAroundDrains implements OrderRule {
             Optional<Node> drained = graph.steps(host.node()).stream()
                     .filter(step -> step.step() instanceof DrainForUpgrade || step.step() instanceof RemoveNode)
                     .findFirst();
-            if (drained.isEmpty() || !context.isStored(host)) {
+            // The drain of a restart neither moves the node's volumes nor removes it.
+            boolean outlivesVm = vm.isDestroyed(context) && context.change(host) instanceof Change.Update;
+            if (drained.isEmpty() || outlivesVm || !context.isStored(host)) {
                 rejectUndrained(vm, host);
                 return false;
             }
@@ -176,6 +178,8 @@ final class VmsAroundDrains implements OrderRule {
                     + Wording.list(
                             firstSteps(vm).stream()
                                     .map(first -> first.step().address())
+                                    .filter(resource -> !vm.isDestroyed(context)
+                                            || !(context.change(resource) instanceof Change.Create))
                                     .toList(),
                             MAX_LISTED);
             if (!context.isStored(host) && context.observed(host) instanceof Observed.Present) {

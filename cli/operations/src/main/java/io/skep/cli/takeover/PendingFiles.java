@@ -11,9 +11,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
 import java.util.SortedMap;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
  * Writes the files of a takeover so that it can start over after a kill. A journal in the data directory has what each file was, and no plan
  * is made while it exists: the files and the state may disagree until both are written. Not thread-safe.
  */
-public final class PendingFiles {
+public final class PendingFiles implements AutoCloseable {
 
     private static final String JOURNAL = "adopt-pending.properties";
     private static final String WRITTEN = "written:";
@@ -34,6 +36,7 @@ public final class PendingFiles {
     private final Path dataDirectory;
     private final Path journal;
     private final Properties entries = new Properties();
+    private final FileChannel lock;
     private final boolean resumed;
 
     /** Opens the journal, and undoes what an interrupted run wrote. */
@@ -41,6 +44,7 @@ public final class PendingFiles {
         this.directory = directory;
         this.dataDirectory = dataDirectory;
         this.journal = dataDirectory.resolve(JOURNAL);
+        this.lock = lock(dataDirectory);
         this.resumed = Files.exists(journal);
         if (resumed) {
             try (InputStream input = Files.newInputStream(journal)) {
@@ -49,6 +53,32 @@ public final class PendingFiles {
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot undo the interrupted takeover in " + journal, e);
             }
+        }
+    }
+
+    /** Tells a run in progress from an interrupted one. The state's lock cannot, because the files say where the state is. */
+    private static FileChannel lock(Path dataDirectory) {
+        try {
+            FileChannel channel = FileChannel.open(
+                    Files.createDirectories(dataDirectory).resolve("adopt.lock"),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE);
+            if (channel.tryLock() == null) {
+                channel.close();
+                throw new UserError("Another `skep adopt` is running in this directory. Wait for it to end.");
+            }
+            return channel;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot lock " + dataDirectory, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot unlock " + dataDirectory, e);
         }
     }
 
@@ -66,7 +96,7 @@ public final class PendingFiles {
     /** Makes the takeover unfinished, even if it writes no file. */
     public void begin() {
         try {
-            Files.createDirectories(dataDirectory);
+
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             entries.store(bytes, "Format 1. What an unfinished `skep adopt -terraform` has written.");
             AtomicFile.write(journal, bytes.toByteArray());

@@ -1,6 +1,5 @@
 package io.skep.cli.provider;
 
-import io.skep.plans.text.value.Values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.CommandRunner;
@@ -19,6 +18,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -347,13 +347,16 @@ class TerraformStatesTest {
     @Test
     void an_interrupted_takeover_stops_plans_until_the_same_command_finishes_it() throws IOException {
         project.write("main.tf", PET).write("terraform.tfstate", petState(3, "calm-otter"));
-        new PendingFiles(directory, directory.resolve(".skep"))
-                .write("skep.hcl", "skep { terraform_files = true }\n", false);
+        try (PendingFiles killed = new PendingFiles(directory, directory.resolve(".skep"))) {
+            killed.write("skep.hcl", "skep { terraform_files = true }\n", false);
+        }
         assertThat(project.run(1, "plan")).contains("has not finished");
         project.run(0, "adopt", ADOPT);
         // As if it was killed after it had stored the state.
         Files.delete(directory.resolve(".skep/terraform.json"));
-        new PendingFiles(directory, directory.resolve(".skep")).begin();
+        try (PendingFiles killed = new PendingFiles(directory, directory.resolve(".skep"))) {
+            killed.begin();
+        }
         project.run(1, "adopt", ADOPT, "-var=unknown=1");
         assertThat(project.run(1, "plan")).contains("has not finished");
 

@@ -136,6 +136,21 @@ class UnknownIsNotUnsetTest {
     }
 
     @Test
+    void a_data_source_that_waits_for_an_update_replaces_nothing() throws IOException {
+        project.write("subnet.txt", "10.9.0.0/24");
+        write("""
+                data "local_file" "subnet" {
+                  filename   = "subnet.txt"
+                  depends_on = [terraform_data.site]
+                }
+                network "back" { subnet = data.local_file.subnet.content }
+                """).apply();
+
+        assertThat(project.run(1, "plan", "-var=revision=2"))
+                .contains("network.back (", "may stay the same", "-target=");
+    }
+
+    @Test
     void a_trigger_replaces_whatever_the_values_turn_out_to_be() throws IOException {
         write("""
                 network "back" {

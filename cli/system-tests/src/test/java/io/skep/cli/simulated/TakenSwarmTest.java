@@ -30,12 +30,20 @@ class TakenSwarmTest extends ProviderVmsFixture {
             TOPOLOGY.substring(TOPOLOGY.indexOf("terraform {"), TOPOLOGY.indexOf("host \"all\""));
     private static final List<String> ADOPT = List.of("adopt", "-terraform=.", "-known-hosts=known_hosts");
 
+    private static final String CIFS_MOUNT = """
+            mount {
+              source = "share"
+              target = "/share"
+              volume { options = { type = "cifs", device = "//files/share", o = "username=app,password=hunter2x" } }
+            }
+            """;
+
     private String state;
     private String input = "";
 
     @BeforeEach
     void handToTerraform() throws Exception {
-        edit("replicas = 4", "replicas = 4\nenv = { DB_PASSWORD = \"hunter2\", MODE = \"fast\" }");
+        edit("replicas = 4", "replicas = 4\nenv = { DB_PASSWORD = \"hunter2\", MODE = \"fast\" }\n" + CIFS_MOUNT);
         apply();
         state = run("state", "pull", "-terraform").out();
         AdoptTest.removeOwnershipLabels(world, "alpha");

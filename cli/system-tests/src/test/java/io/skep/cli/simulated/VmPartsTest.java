@@ -77,6 +77,23 @@ class VmPartsTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_move_to_another_type_keeps_the_hosts() throws IOException {
+        edit("\"fake_record\" \"instance\"", "\"fake_eip\" \"instance\"");
+        edit("fake_record.instance", "fake_eip.instance");
+        edit("service \"web\"", "moved {\nfrom = fake_record.instance\nto = fake_eip.instance\n}\nservice \"web\"");
+
+        assertThat(apply()).contains("0 to add", "0 to destroy").doesNotContain("has been deleted", "Drain");
+    }
+
+    @Test
+    void a_part_is_not_swapped_for_another_as_if_that_were_a_restart() throws IOException {
+        edit("\"config\"", "\"boot\"");
+        edit("fake_record.config", "fake_record.boot");
+
+        assertThat(refusal()).contains("destroys fake_record.config[\"echo\"], but", "no longer names it");
+    }
+
+    @Test
     void a_lost_part_is_a_lost_host() {
         world.vanish("delta");
 

@@ -7,6 +7,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.provider.protocol.ProviderClient;
 import io.skep.plans.provider.protocol.ProviderSchema;
+import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.provider.protocol.ValueSchema.Shape;
@@ -115,6 +116,18 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
     @Override
     public Reply validate(TypeSchema type, boolean data, Value config) {
         return Reply.of(config);
+    }
+
+    @Override
+    public Reply move(
+            TypeSchema type,
+            String source,
+            String sourceType,
+            long schemaVersion,
+            Value stored,
+            String privateData,
+            Value identity) {
+        return Reply.of(stored);
     }
 
     @Override

@@ -24,10 +24,10 @@ public final class UncertainReplacement {
 
     /** Returns an error if all the differences that force a replacement are such values. */
     public static Optional<Diagnostic> check(
-            Resource resource, List<Difference> differences, Map<Address, Change> changes) {
+            Resource resource, List<Difference> differences, Map<Address, Change> changes, PlanInputs inputs) {
         List<Difference> forcing =
                 differences.stream().filter(Difference::forcesReplacement).toList();
-        if (forcing.isEmpty() || !forcing.stream().allMatch(difference -> mayVanish(difference, changes))) {
+        if (forcing.isEmpty() || !forcing.stream().allMatch(difference -> mayVanish(difference, changes, inputs))) {
             return Optional.empty();
         }
         Difference first = forcing.getFirst();
@@ -40,7 +40,7 @@ public final class UncertainReplacement {
                         .nextSteps()));
     }
 
-    private static boolean mayVanish(Difference difference, Map<Address, Change> changes) {
+    private static boolean mayVanish(Difference difference, Map<Address, Change> changes, PlanInputs inputs) {
         List<Address> sources = OpaqueValues.origins(List.of(difference.after())).stream()
                 .map(Value.Origin::resource)
                 .map(Address::parse)
@@ -48,7 +48,18 @@ public final class UncertainReplacement {
         return !sources.isEmpty()
                 && !Outline.differ(difference.before(), difference.after())
                 && sources.stream()
-                        .allMatch(source -> Kinds.isProviderResource(source.kind())
-                                && changes.get(source) instanceof Change.Update);
+                        .allMatch(source -> source.is(Kinds.DATA)
+                                ? awaitsNothingNew(source, changes, inputs)
+                                : Kinds.isProviderResource(source.kind())
+                                        && changes.get(source) instanceof Change.Update);
+    }
+
+    /** A data source that is read late only because of updates may well give what it gave before. */
+    private static boolean awaitsNothingNew(Address data, Map<Address, Change> changes, PlanInputs inputs) {
+        return inputs.desired(data).stream()
+                .flatMap(resource -> resource.dependencies().stream())
+                .filter(dependency -> !Kinds.isPassive(dependency.kind()))
+                .map(changes::get)
+                .noneMatch(change -> change instanceof Change.Create || change instanceof Change.Replace);
     }
 }

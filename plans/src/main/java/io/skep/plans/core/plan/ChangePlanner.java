@@ -303,7 +303,7 @@ final class ChangePlanner {
         if (!differences.isEmpty()) {
             differences.addAll(IgnoreChanges.overwritten(inputs, address, spec, values, deferredValues::unmask));
         }
-        Optional<Diagnostic> uncertain = UncertainReplacement.check(resource, differences, changes)
+        Optional<Diagnostic> uncertain = UncertainReplacement.check(resource, differences, changes, inputs)
                 .filter(_ -> !Diffing.of(type).isVersioned()
                         && requestedReplacement(address, lifecycle).isEmpty());
         if (uncertain.isPresent()) {

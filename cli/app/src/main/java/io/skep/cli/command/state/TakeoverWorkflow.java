@@ -89,12 +89,14 @@ record TakeoverWorkflow(
                 && !BackendConfig.current(skep, variables).encryption().isEnabled()) {
             return refuse(List.of(ProviderType.encryptionRequired(Wording.list(source.withSecrets(), MAX_LISTED))));
         }
-        Run run = new Run(source, new PendingFiles(skep.directory(), session.dataDirectory()));
-        try {
-            return run.takeOver(terraform);
-        } finally {
-            if (!run.storing) {
-                run.files.abandon();
+        try (PendingFiles files = new PendingFiles(skep.directory(), session.dataDirectory())) {
+            Run run = new Run(source, files);
+            try {
+                return run.takeOver(terraform);
+            } finally {
+                if (!run.storing) {
+                    files.abandon();
+                }
             }
         }
     }
