@@ -38,7 +38,7 @@ public record ChangedDriver(MachineIdentity identity) {
 
     /**
      * Returns the stored values with the outputs of the new driver, or empty if the driver stays or the machine is another. The host
-     * is unreachable if the new login fails at the same address, because a mistake in it must not replace the host.
+     * is unreachable if the new login fails, because a mistake in it must not replace the host.
      */
     Optional<Observed> follow(ReadContext context, RefreshTarget target, HostTag tag)
             throws RemoteException, InterruptedException {
@@ -66,13 +66,10 @@ public record ChangedDriver(MachineIdentity identity) {
                     .with(SAME_MACHINE, Values.bool(true));
             return same ? Optional.of(new Observed.Present(values, present.outputs())) : Optional.empty();
         } catch (RemoteException failure) {
-            return sameAddress
-                    ? Optional.of(new Observed.Unreachable(
-                            "cannot tell whether its new driver block leads to the same machine: "
-                                    + failure.getMessage(),
-                            NextStep.manual("Give the driver block of " + host
-                                    + " the user and the keys that the machine has now.")))
-                    : Optional.empty();
+            return Optional.of(new Observed.Unreachable(
+                    "cannot tell whether its new driver block leads to the same machine: " + failure.getMessage(),
+                    NextStep.manual(
+                            "Give the driver block of " + host + " the user and the keys that the machine has now.")));
         }
     }
 

@@ -143,7 +143,8 @@ public final class SettingType extends OnHostType implements Diffing {
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         List<Difference> all = new ArrayList<>(differences);
         // The state has a value that was unknown in its plan as it was written.
-        Entries normalized = kind.normalize(observed);
+        // Only its spelling may differ: normalize() would also call every setting in effect.
+        Entries normalized = kind.normalizer().apply(observed);
         all.removeIf(difference -> difference.before().equals(observed.get(difference.path()))
                 && difference.after().equals(normalized.get(difference.path())));
         if (observed.get(ObservedSetting.CHANGES) instanceof Entries changes) {
