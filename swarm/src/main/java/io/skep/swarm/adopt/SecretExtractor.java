@@ -1,5 +1,6 @@
 package io.skep.swarm.adopt;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -25,19 +26,9 @@ import java.util.stream.Stream;
 /** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
 public final class SecretExtractor {
 
-    /** The fields that hold text of the user's own. The others hold names and numbers. */
-    private static final Set<String> FIELDS = Set.of(
-            "env",
-            "command",
-            "args",
-            "labels",
-            "container_labels",
-            "health",
-            "log",
-            "mount",
-            "network",
-            "options",
-            "value");
+    /** The fields, at any depth, that hold text of the user's own. The others hold names and numbers, which a password may equal. */
+    private static final Set<String> FIELDS =
+            Set.of("env", "command", "args", "labels", "container_labels", "health", "log", "options", "value");
 
     private static final String WORD = "passw|passphrase|secret|token|credential|(api|access|private).?key";
     private static final Pattern NAME =
@@ -85,10 +76,17 @@ public final class SecretExtractor {
     }
 
     private AdoptedResource extract(AdoptedResource object) {
-        TreeMap<String, Value> body = new TreeMap<>(object.body().entries());
-        body.replaceAll((field, value) ->
-                FIELDS.contains(field) ? extract(object.address().name(), field, value) : value);
-        return object.withBody(new Entries(body));
+        return object.withBody((Entries) extractFromFields(object.address().name(), object.body()));
+    }
+
+    private Value extractFromFields(String owner, Value block) {
+        if (!(block instanceof Entries(var entries))) {
+            return OpaqueValues.mapElements(block, each -> extractFromFields(owner, each));
+        }
+        TreeMap<String, Value> fields = new TreeMap<>(entries);
+        fields.replaceAll((field, value) ->
+                FIELDS.contains(field) ? extract(owner, field, value) : extractFromFields(owner, value));
+        return new Entries(fields);
     }
 
     private Value extract(String owner, String name, Value value) {
