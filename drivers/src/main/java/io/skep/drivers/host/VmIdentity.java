@@ -5,7 +5,6 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.provider.object.ProviderObject;
-import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
@@ -106,8 +105,8 @@ record VmIdentity(Address resource, String id, List<String> resourceIds) {
         }
         Value identity = ProviderObject.creationOf(outputs)
                 .<Value>map(Values::text)
-                .orElseGet(() -> ValueSchema.part(
-                        ProviderObject.in(outputs).orElseThrow().value(), "id"));
+                .or(() -> ProviderObject.firstIdOf(outputs))
+                .orElse(Value.NOTHING);
         return Optional.of(digest(context.ownership().lineage() + type + ValuePrinter.print(identity)));
     }
 

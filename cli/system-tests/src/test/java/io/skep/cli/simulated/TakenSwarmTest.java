@@ -38,12 +38,29 @@ class TakenSwarmTest extends ProviderVmsFixture {
             }
             """;
 
+    private static final String NAMED_LIKE_ITS_PASSWORD = """
+            network "wordpress_default" {}
+            service "blog" {
+              image = "blog:1"
+              env   = { DB_PASSWORD = "wordpress" }
+              mount {
+                source = "wordpress_data"
+                target = "/var/lib/wordpress"
+              }
+              network {
+                source  = network.wordpress_default
+                aliases = ["wordpress"]
+              }
+            }
+            """;
+
     private String state;
     private String input = "";
 
     @BeforeEach
     void handToTerraform() throws Exception {
         edit("replicas = 4", "replicas = 4\nenv = { DB_PASSWORD = \"hunter2\", MODE = \"fast\" }\n" + CIFS_MOUNT);
+        edit("service \"web\"", NAMED_LIKE_ITS_PASSWORD + "service \"web\"");
         apply();
         state = run("state", "pull", "-terraform").out();
         AdoptTest.removeOwnershipLabels(world, "alpha");
@@ -171,6 +188,34 @@ class TakenSwarmTest extends ProviderVmsFixture {
         apply();
 
         assertThat(changes).hasSize(5).allMatch(change -> change.matches("update (\\w+) without \\[\\1]"));
+    }
+
+    @Test
+    void a_vm_whose_id_changes_in_an_update_keeps_its_host() throws IOException {
+        adopt(0);
+        apply();
+        Files.writeString(
+                directory.resolve("hosts.hcl"),
+                read("hosts.hcl")
+                        .replace(
+                                "driver \"provider\" {",
+                                "driver \"provider\" {\nlive_attributes = [\"note\", \"ip\", \"id\"]"));
+        apply();
+
+        for (String note : List.of("id-one", "id-two")) {
+            Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace("\"a\"", "\"" + note + "\""));
+            apply();
+        }
+
+        assertThat(changes).hasSize(10).allMatch(change -> change.endsWith("without []"));
+    }
+
+    @Test
+    void a_password_that_is_also_a_name_leaves_the_names_of_mounts_and_networks() throws IOException {
+        adopt(0);
+
+        assertThat(read("adopted.hcl")).contains("\"wordpress_data\"", "network.wordpress_default", "[\"wordpress\"]");
+        assertOnlyImports();
     }
 
     @Test

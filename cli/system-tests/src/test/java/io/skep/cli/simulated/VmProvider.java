@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 
 /**
  * A provider whose {@code fake_vm} is a machine of the simulated fleet, whose {@code local_sensitive_file} is a file with an absolute name, and whose other types are nothing. A new image
- * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID.
+ * replaces a VM, and an update leaves its address unknown until it is applied. A successor has its predecessor's ID, and a note that starts with {@code id-} changes the ID instead of the address.
  *
  * @param beforeChange is told of each change to a VM or a record, such as {@code update alpha}, before it is made
  */
@@ -49,6 +49,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
             "local_file", NAMED,
             "local_sensitive_file",
                     ValueSchema.object(Map.of("name", SET, "filename", SET, "content", SET, "id", COMPUTED)),
+            "docker_config", NAMED,
             "fake_eip", NAMED,
             "fake_eip_association", NAMED,
             "fake_volume_attachment", NAMED,
@@ -164,7 +165,9 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
         if (!(proposed instanceof Entries planned) || proposed.equals(prior)) {
             return Reply.of(proposed);
         }
-        List<String> unknown = prior instanceof Entries ? List.of("ip") : List.of("id", "ip", "host_key");
+        List<String> unknown = prior instanceof Entries
+                ? List.of(idSuffix(planned).isEmpty() ? "ip" : "id")
+                : List.of("id", "ip", "host_key");
         for (String name : unknown) {
             planned = type.block().attributes().containsKey(name) ? planned.with(name, OpaqueValues.UNKNOWN) : planned;
         }
@@ -188,7 +191,7 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
             return Reply.of(Value.NOTHING);
         }
         String name = nameOf(object);
-        Entries applied = object.with("id", Values.text(name));
+        Entries applied = object.with("id", Values.text(name + idSuffix(object)));
         announce(type, (prior instanceof Entries ? "update " : "create ") + name);
         if (!isVm(type)) {
             return Reply.of(applied);
@@ -241,6 +244,10 @@ record VmProvider(SimulatedWorld world, Consumer<String> beforeChange)
 
     private static boolean isVm(TypeSchema type) {
         return type.name().equals("fake_vm");
+    }
+
+    private static String idSuffix(Entries object) {
+        return object.get("note") instanceof Value.Text(String note) && note.startsWith("id-") ? note : "";
     }
 
     private static String nameOf(Value object) {

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An object as the state stores it, in the output {@link Deciding#OBJECT}. Only the provider reads it. The resource's other
@@ -35,6 +36,7 @@ public record ProviderObject(
         Optional<String> movedFrom) {
     private static final long FORMAT = 1;
     private static final String CREATION = "creation";
+    private static final String FIRST_ID = "first_id";
     private static final String IDENTITY = "identity";
 
     /** Returns the object in a resource's outputs. There is none until a create has returned. */
@@ -72,7 +74,13 @@ public record ProviderObject(
                         "private", Values.text(privateData),
                         "tainted", Values.bool(tainted)))
                 .with(IDENTITY, identity)
-                .with(CREATION, creationOf(earlier).<Value>map(Values::text).orElse(Value.NOTHING));
+                .with(CREATION, creationOf(earlier).<Value>map(Values::text).orElse(Value.NOTHING))
+                .with(
+                        FIRST_ID,
+                        firstIdOf(earlier)
+                                .filter(id ->
+                                        creationOf(earlier).isEmpty() && !id.equals(ValueSchema.part(value, "id")))
+                                .orElse(Value.NOTHING));
         String digest = Sha256.hex(ValuePrinter.print(ConfigValues.configurable(view.schema(), value))
                 + ValuePrinter.print(ValueSchema.part(value, "id")));
         return removing(earlier)
@@ -105,6 +113,15 @@ public record ProviderObject(
     public static Optional<String> creationOf(Entries outputs) {
         return StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored
                 ? Values.textOf(stored, CREATION)
+                : Optional.empty();
+    }
+
+    /** Returns the ID with which an object came into the state, which stands in for its creation. An update or a read may change the ID. */
+    public static Optional<Value> firstIdOf(Entries outputs) {
+        return StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored
+                ? Stream.of(stored.get(FIRST_ID), ValueSchema.part(stored.get("attributes"), "id"))
+                        .filter(id -> !(id instanceof Value.Nothing))
+                        .findFirst()
                 : Optional.empty();
     }
 
