@@ -7,6 +7,7 @@ import io.skep.plans.hcl.codec.Graphemes;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -36,28 +37,32 @@ final class FormatString {
     private static final int MAX_WIDTH = 10_000;
     private static final int DEFAULT_EXPONENT_THRESHOLD = 6;
     /** The functions {@code format} and {@code formatlist}. */
-    static final List<Function> FUNCTIONS = List.of(
-            Function.named("format")
-                    .param(TEXT, "format")
-                    .varargs(NULLABLE, "args")
-                    .implementedBy(args -> new Text(
-                            FormatString.format(args.text(0), args.values().subList(1, args.count())))),
-            Function.named("formatlist")
-                    .param(TEXT, "format")
-                    .varargs(NULLABLE, "args")
-                    .allowsUnknownFrom(1)
-                    .implementedBy(FormatString::formatList));
+    static final List<Function> FUNCTIONS = List.of(format(Dialect.SKEP), formatList(Dialect.SKEP));
 
+    private final Dialect dialect;
     private final List<Value> values;
     private int nextIndex;
     private int usedCount;
 
-    private FormatString(List<Value> values) {
+    private FormatString(Dialect dialect, List<Value> values) {
+        this.dialect = dialect;
         this.values = values;
     }
 
-    static String format(String format, List<Value> values) {
-        return new FormatString(values).render(format);
+    static Function format(Dialect dialect) {
+        return Function.named("format")
+                .param(TEXT, "format")
+                .varargs(NULLABLE, "args")
+                .implementedBy(args -> new Text(
+                        new FormatString(dialect, args.values().subList(1, args.count())).render(args.text(0))));
+    }
+
+    static Function formatList(Dialect dialect) {
+        return Function.named("formatlist")
+                .param(TEXT, "format")
+                .varargs(NULLABLE, "args")
+                .allowsUnknownFrom(1)
+                .implementedBy(args -> formatRows(dialect, args));
     }
 
     private String render(String format) {
@@ -112,11 +117,14 @@ final class FormatString {
         return pad(body, flags, verb.group(2) == null ? 0 : parseBounded(verb.group(2)), isNumeric);
     }
 
-    private static String formatValue(char verbLetter, Value value, int precision, int index) {
+    private String formatValue(char verbLetter, Value value, int precision, int index) {
         return switch (verbLetter) {
             case 'v' -> formatDefault(value);
             case 's' -> truncate(requireString(value, index), precision);
-            case 'q' -> ValuePrinter.quote(requireString(value, index));
+            case 'q' ->
+                dialect == Dialect.TERRAFORM
+                        ? JsonEncoder.encode(new Text(truncate(requireString(value, index), precision)))
+                        : ValuePrinter.quote(requireString(value, index));
             case 't' ->
                 Boolean.toString(Conversions.toBool(value)
                         .orElseThrow(() -> typeMismatch(index, "true or false", value))
@@ -254,7 +262,7 @@ final class FormatString {
     /**
      * Formats once per element of the list arguments, which must have the same length. Other arguments are repeated.
      */
-    private static Value formatList(FunctionArguments args) {
+    private static Value formatRows(Dialect dialect, FunctionArguments args) {
         List<Value> values = args.values().subList(1, args.count());
         if (values.stream().anyMatch(value -> OpaqueValues.isUnknown(value) && !Function.isUnknownSingle(value))) {
             return OpaqueValues.UNKNOWN.with(ResultTypes.of("formatlist"));
@@ -280,12 +288,12 @@ final class FormatString {
             if (row.stream().anyMatch(OpaqueValues::containsUnknown)) {
                 Entries call = Entries.NONE.with("text", args.get(0)).with("row", new Items(row));
                 texts.add(new Value.Later(
-                        new Value.Source("format(text, row...)", call),
+                        new Value.Source(dialect.qualify("format") + "(text, row...)", call),
                         OpaqueValues.origins(row),
                         ResultTypes.of("format")));
                 continue;
             }
-            String text = FormatString.format(args.text(0), row);
+            String text = new FormatString(dialect, row).render(args.text(0));
             length += text.length();
             ValueLimits.checkStringLength(length);
             texts.add(new Text(text));

@@ -6,6 +6,7 @@ import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 import io.skep.plans.hcl.codec.GoGzip;
 import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.hcl.codec.YamlEncoder;
+import io.skep.plans.hcl.syntax.Dialect;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -17,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Terraform's versions of the functions that {@link io.skep.plans.hcl.syntax.Dialect} lists. */
+/** Terraform's versions of the functions that {@link Dialect} lists. */
 record TerraformFunctions(RootDirectory directory) {
 
     /** Returns the counterpart of one of skep's functions. Terraform normalizes every string that a function returns. */
@@ -32,6 +33,8 @@ record TerraformFunctions(RootDirectory directory) {
                 Function.named(own.name())
                         .param(TEXT, "path")
                         .implementedBy(args -> new Text(directory.readTextWithMark(args.text(0))));
+            case "format" -> FormatString.format(Dialect.TERRAFORM);
+            case "formatlist" -> FormatString.formatList(Dialect.TERRAFORM);
             case "setproduct" ->
                 own.followedBy(TerraformFunctions::orderedAsSet).structuralUnless(TerraformFunctions::hasSet);
             case "yamldecode" ->
