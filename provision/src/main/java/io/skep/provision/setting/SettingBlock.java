@@ -84,7 +84,7 @@ public final class SettingBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock block) {
         block.requireKnown("before_engine", "reboot", "absent");
         if (SettingControls.mayNameEngineUnit(block.body().get("restart"))) {
-            block.requireKnown("restart");
+            block.preferKnown("restart");
         }
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {

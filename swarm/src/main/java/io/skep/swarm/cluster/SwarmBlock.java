@@ -52,7 +52,8 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown("autolock", "rotate_after_join", "upgrade");
+        block.requireKnown("autolock", "rotate_after_join");
+        block.preferKnown("upgrade");
         new SwarmValidator(
                         block.body(),
                         (path, message) -> block.diagnostics()

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.schedule.Cron;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -23,8 +24,14 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
 
     static void validate(EvaluatedBlock block) {
         ServiceValidator validator = new ServiceValidator(block, ServiceSpec.of(block.body()));
-        block.requireKnown(
-                "networks", "network.source", "secret.source", "config.source", "privileges.credential_spec.config");
+        // A name is looked up at apply, but a block becomes its name only in a plan.
+        if (Outline.elements(block.body().get("networks")).stream()
+                .allMatch(network -> Outline.of(network).example() instanceof Value.Text)) {
+            block.preferKnown("networks");
+        } else {
+            block.requireKnown("networks");
+        }
+        block.requireKnown("network.source", "secret.source", "config.source", "privileges.credential_spec.config");
         validator.checkMode();
 
         validator.checkSchedule();

@@ -115,7 +115,7 @@ class UnknownIsNotUnsetTest {
     }
 
     @Test
-    void only_a_new_object_replaces_what_its_values_name() throws IOException {
+    void a_replacement_for_a_value_of_an_updated_object_gets_a_warning() throws IOException {
         write("""
                 user "ops" { name = "ops-${local.site.zone}" }
                 file "zone" {
@@ -129,25 +129,55 @@ class UnknownIsNotUnsetTest {
                 }
                 """).apply();
 
-        assertThat(project.run(1, "plan", "-var=revision=2"))
+        assertThat(project.run(0, "plan", "-var=revision=2"))
                 .contains("user.ops (", "file.zone (", "network.back (", "may stay the same", TARGET);
-        assertThat(project.apply("-var=generation=2")).contains("network.back must be replaced");
+        assertThat(project.apply("-var=generation=2"))
+                .contains("network.back must be replaced")
+                .doesNotContain("may stay the same");
         project.run(0, "plan", "-detailed-exitcode", "-var=generation=2");
     }
 
     @Test
-    void a_data_source_that_waits_for_an_update_replaces_nothing() throws IOException {
+    void a_volume_is_replaced_only_if_its_data_source_waits_for_something_new() throws IOException {
         project.write("subnet.txt", "10.9.0.0/24");
         write("""
                 data "local_file" "subnet" {
                   filename   = "subnet.txt"
                   depends_on = [terraform_data.site]
                 }
-                network "back" { subnet = data.local_file.subnet.content }
+                data "local_file" "again" { filename = data.local_file.subnet.content == "" ? "" : "subnet.txt" }
+                volume "shared" {
+                  driver  = "csi"
+                  options = { from = data.local_file.again.content }
+                }
                 """).apply();
 
         assertThat(project.run(1, "plan", "-var=revision=2"))
-                .contains("network.back (", "may stay the same", "-target=");
+                .contains("volume.shared (", "may stay the same", "-target=");
+        assertThat(project.run(0, "plan", "-var=generation=2")).contains("volume.shared must be replaced");
+    }
+
+    @Test
+    void the_fields_that_apply_with_an_unknown_value_only_get_a_warning() throws IOException {
+        write("""
+                swarm {
+                  upgrade { batch = length(local.site.zone) }
+                }
+                file "conf" {
+                  path    = "/etc/app.conf"
+                  content = ""
+                  restart = [replace(local.site.zone, "a", "ssh.service")]
+                }
+                network "a" {}
+                service "web" {
+                  image      = "web:1"
+                  networks   = [lower(local.site.zone)]
+                  depends_on = [network.a]
+                }
+                """);
+
+        assertThat(project.apply()).contains("\"upgrade.batch\" of", "\"restart\" of", "\"networks\" of", TARGET);
+        assertThat(project.run(0, "plan")).contains("No changes").doesNotContain("Warning");
     }
 
     @Test

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Makes the fields of a topology with every kind unknown in turn, and lets them turn out as they were. The plan must either name the
- * {@code -target} that resolves the value, or do and say no more than it does for the known one. It tries a seeded sample of the
+ * Makes the fields of a topology with every kind unknown in turn, and lets them turn out as they were. The plan must either report the
+ * unknown value, or do and say no more than it does for the known one. It tries a seeded sample of the
  * fields, or with {@code -Dskep.fields=PATTERN} all whose names match.
  */
 class UnknownFieldsTest extends CommandFixture {
@@ -172,12 +172,12 @@ class UnknownFieldsTest extends CommandFixture {
         return PlanFile.read(directory.resolve("next.plan"), Components.real().types());
     }
 
-    /** Returns the plan, unless it is refused. */
+    /** Returns the plan, unless it is refused or warns of the unknown value. */
     private Optional<Plan> planWith(Field field) throws IOException {
         declare(List.of(field));
         RunResult result = skep.run("plan", "-out=next.plan");
         if (result.exit() == 0) {
-            return Optional.of(savedPlan());
+            return Optional.of(savedPlan()).filter(plan -> !warnings(plan).contains("Value not known until apply"));
         }
         String text = unwrap(result.err());
         if (result.exit() == 70 || !text.contains(TARGET)) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config;
 
+import io.skep.plans.core.config.EvaluationStatus.Awaits;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
@@ -11,6 +12,7 @@ import io.skep.plans.topology.Beside;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +62,18 @@ public record EvaluatedBlock(
      * @param fields paths without indexes, such as {@code mount.type}. That of a nested block stands for all its fields.
      */
     public void requireKnown(String... fields) {
+        reportUnknown(fields, (error, _) -> error);
+    }
+
+    /** Like {@link #requireKnown}, but only warns. It is for the fields that releases have applied correctly with an unknown value. */
+    public void preferKnown(String... fields) {
+        reportUnknown(
+                fields,
+                (error, awaits) -> error.asWarning()
+                        .withHint("The steps and checks of this plan do not take it into account. " + awaits.hint()));
+    }
+
+    private void reportUnknown(String[] fields, BiFunction<Diagnostic, Awaits, Diagnostic> report) {
         if (!OpaqueValues.containsUnknown(body)) {
             return;
         }
@@ -68,13 +82,14 @@ public record EvaluatedBlock(
             if (Stream.of(fields).anyMatch(required -> field.startsWith(required + "."))
                     && sourceRanges.subMap(path + ".", path + "/").isEmpty()
                     && OpaqueValues.origins(List.of(valueAt(path))).stream().anyMatch(Value.Origin::isFromProvider)) {
-                diagnostics.add(Diagnostic.error(
-                                "Value not known until apply",
-                                "skep needs \"" + path + "\" of " + address.block()
-                                        + " when it plans, but it depends on "
-                                        + OpaqueValues.describeUnknown(valueAt(path)) + ".",
-                                location)
-                        .with(EvaluationStatus.Awaits.of(List.of(valueAt(path)))));
+                Awaits awaits = Awaits.of(List.of(valueAt(path)));
+                Diagnostic error = Diagnostic.error(
+                        "Value not known until apply",
+                        "skep needs \"" + path + "\" of " + address.block()
+                                + " when it plans, but it depends on "
+                                + OpaqueValues.describeUnknown(valueAt(path)) + ".",
+                        location);
+                diagnostics.add(report.apply(error, awaits).with(awaits));
             }
         });
     }

@@ -50,6 +50,11 @@ public record EvaluationStatus(
                     .flatMap(extra -> extra instanceof Awaits awaits ? awaits.resources.stream() : Stream.empty());
         }
 
+        /** Returns the advice of a warning. */
+        public String hint() {
+            return "To know the value first, apply with -target=" + String.join(" -target=", resources) + ".";
+        }
+
         /** Returns the commands that make the values known, and then apply the rest. */
         public List<NextStep> nextSteps() {
             return List.of(

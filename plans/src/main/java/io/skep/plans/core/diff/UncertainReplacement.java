@@ -13,16 +13,20 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Refuses to replace one of skep's own resources for a value that may well stay the same. A provider that updates an object often
+ * Reports the replacement of one of skep's own resources for a value that may well stay the same. A provider that updates an object often
  * declares attributes unknown that it leaves as they are. Those of a new object are taken to differ, as in Terraform.
  */
 public final class UncertainReplacement {
 
+    /** The kinds whose data goes with them. The others get a warning, because the value may as well change. */
+    private static final Set<String> REFUSED = Set.of(Kinds.HOST, Kinds.SWARM, Kinds.VOLUME);
+
     private UncertainReplacement() {}
 
-    /** Returns an error if all the differences that force a replacement are such values. */
+    /** Returns an error or a warning if all the differences that force a replacement are such values. */
     public static Optional<Diagnostic> check(
             Resource resource, List<Difference> differences, Map<Address, Change> changes, PlanInputs inputs) {
         List<Difference> forcing =
@@ -31,13 +35,20 @@ public final class UncertainReplacement {
             return Optional.empty();
         }
         Difference first = forcing.getFirst();
-        return Optional.of(Diagnostic.error(
-                        "Value not known until apply",
-                        resource.address().block() + " (" + resource.location() + ") must be replaced if \""
-                                + first.path() + "\" changes, but that depends on "
-                                + OpaqueValues.describeUnknown(first.after()) + ", which may stay the same.")
-                .with(Awaits.of(forcing.stream().map(Difference::after).toList())
-                        .nextSteps()));
+        Diagnostic error = Diagnostic.error(
+                "Value not known until apply",
+                resource.address().block() + " (" + resource.location() + ") must be replaced if \""
+                        + first.path() + "\" changes, but that depends on "
+                        + OpaqueValues.describeUnknown(first.after()) + ", which may stay the same.");
+        Awaits awaited = Awaits.of(forcing.stream().map(Difference::after).toList());
+        if (REFUSED.contains(resource.address().kind())) {
+            return Optional.of(error.with(awaited.nextSteps()));
+        }
+        // A node's VM cannot be applied without the node.
+        String advice = resource.address().is(Kinds.NODE)
+                ? "To keep it, give it an interface or a subnet, or list the field in ignore_changes."
+                : awaited.hint();
+        return Optional.of(error.asWarning().withHint("This plan replaces it either way. " + advice));
     }
 
     private static boolean mayVanish(Difference difference, Map<Address, Change> changes, PlanInputs inputs) {
@@ -58,8 +69,9 @@ public final class UncertainReplacement {
     private static boolean awaitsNothingNew(Address data, Map<Address, Change> changes, PlanInputs inputs) {
         return inputs.desired(data).stream()
                 .flatMap(resource -> resource.dependencies().stream())
-                .filter(dependency -> !Kinds.isPassive(dependency.kind()))
-                .map(changes::get)
-                .noneMatch(change -> change instanceof Change.Create || change instanceof Change.Replace);
+                .allMatch(dependency -> Kinds.isPassive(dependency.kind())
+                        ? awaitsNothingNew(dependency, changes, inputs)
+                        : !(changes.get(dependency) instanceof Change.Create
+                                || changes.get(dependency) instanceof Change.Replace));
     }
 }

@@ -306,8 +306,8 @@ final class ChangePlanner {
         Optional<Diagnostic> uncertain = UncertainReplacement.check(resource, differences, changes, inputs)
                 .filter(_ -> !Diffing.of(type).isVersioned()
                         && requestedReplacement(address, lifecycle).isEmpty());
-        if (uncertain.isPresent()) {
-            diagnostics.put(address, uncertain.get());
+        uncertain.ifPresent(diagnostic -> diagnostics.put(address, diagnostic));
+        if (uncertain.filter(Diagnostic::isError).isPresent()) {
             return new Change.NoOp(address);
         }
         Optional<Change.Cause> cause = forcesReplacement

@@ -218,7 +218,7 @@ final class ResourceAssembly {
                                         .isPresent()));
     }
 
-    /** Returns the errors of {@link EvaluatedBlock#requireKnown}. The block's other errors may only follow from those. */
+    /** Returns what {@link EvaluatedBlock#requireKnown} and {@link EvaluatedBlock#preferKnown} report. The block's other errors may only follow from those. */
     private static List<Diagnostic> awaiting(Diagnostics diagnostics) {
         return diagnostics.list().stream()
                 .filter(diagnostic -> Awaits.in(diagnostic).findAny().isPresent())
@@ -228,7 +228,7 @@ final class ResourceAssembly {
     /** Reports what a block awaits if it refuses only values that the plan does not know either. */
     private void awaitIfUnknown(EvaluatedBlock block) {
         List<Diagnostic> awaiting = awaiting(block.diagnostics());
-        if (!awaiting.isEmpty()) {
+        if (awaiting.stream().anyMatch(Diagnostic::isError)) {
             awaiting.forEach(evaluation::report);
             throw new Unresolved();
         }
