@@ -154,7 +154,8 @@ class UpgradesTest extends FleetFixture {
         assertThat(replicaShortfalls).isEmpty();
 
         brokenHosts.clear();
-        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
+        RunResult resumed = skep.run("apply", "-auto-approve");
+        assertThat(resumed.err()).as(resumed.out()).isEmpty();
         assertThat(restartedHosts).hasSize(7).startsWith("foxtrot");
         assertThat(availabilities()).containsOnly("active");
         assertThat(skep.run("plan").out()).contains("No changes.");
@@ -175,7 +176,8 @@ class UpgradesTest extends FleetFixture {
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
 
         world.swarms().forEach(swarm -> swarm.has(image(swarm)));
-        assertThat(skep.run("apply", "-auto-approve").err()).isEmpty();
+        RunResult resumed = skep.run("apply", "-auto-approve");
+        assertThat(resumed.err()).as(resumed.out()).isEmpty();
         assertThat(restartedHosts).hasSize(7);
         assertThat(availabilities()).containsOnly("active");
     }

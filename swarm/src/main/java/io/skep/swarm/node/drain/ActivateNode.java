@@ -28,7 +28,7 @@ public record ActivateNode(Address address) implements ClusterStep {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
-        TaskEvacuation.leftoverSurge(context, id).scaleDown(context);
+        TaskEvacuation.recordedSurge(context, id).scaleDown(context);
         TaskEvacuation.setAvailability(context, id, "active");
         context.poll(
                 READY_TIMEOUT,

@@ -38,15 +38,10 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
     List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
-        leftoverSurge(context, nodeId).scaleDown(context);
-        List<ReplicaStatus> servicesOnNode =
-                Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
-                        .filter(service -> service.runningOn(nodeId) > 0)
-                        .toList();
-        Surge extraTasks =
-                new Surge(nodeId, servicesOnNode.stream().filter(this::maySurge).toList());
+        recordedSurge(context, nodeId).scaleDown(context);
+        Surge extraTasks = neededSurge(context, nodeId);
         if (!extraTasks.services().isEmpty()) {
-            startSurge(context, nodeId, extraTasks, snapshot);
+            extraTasks = startSurge(context, nodeId, snapshot);
         }
         setAvailability(context, nodeId, "drain");
         extraTasks.scaleDown(context);
@@ -64,8 +59,8 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                 .toList();
     }
 
-    /** Returns the surge that an interrupted run started and did not undo. */
-    static Surge leftoverSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
+    /** Returns the surge that the services' labels record, which an interrupted run may have left. */
+    static Surge recordedSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
         List<ReplicaStatus> labeled = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
                 .filter(service -> service.surges().containsKey(nodeId))
                 .toList();
@@ -88,23 +83,54 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                 };
     }
 
-    private void startSurge(ApplyContext context, String nodeId, Surge extraTasks, PreDrainSnapshot snapshot)
+    private Surge neededSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
+        return new Surge(
+                nodeId,
+                Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                        .filter(service -> lacksExtraTasks(service, nodeId))
+                        .toList());
+    }
+
+    private boolean lacksExtraTasks(ReplicaStatus service, String nodeId) {
+        return maySurge(service) && service.runningOn(nodeId) > service.surges().getOrDefault(nodeId, 0L);
+    }
+
+    /**
+     * Pauses the node, and returns the surge once its tasks run. A task that was assigned before the pause, such as one from
+     * another node of the batch, may start after the count, so the surge grows with the node's tasks.
+     */
+    private Surge startSurge(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
         setAvailability(context, nodeId, "pause");
-        extraTasks.scaleUp(context);
         try {
-            List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
-                    .awaitAll(
-                            address.label() + ": the replacements for the node's tasks did not start",
-                            status -> !extraTasks.includes(status)
-                                    || status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
-            if (!unschedulable.isEmpty()) {
-                throw noCapacityError(unschedulable.getFirst());
+            for (Surge needed = neededSurge(context, nodeId);
+                    !needed.services().isEmpty();
+                    needed = neededSurge(context, nodeId)) {
+                needed.scaleUp(context);
+                awaitSurge(context, nodeId, snapshot);
             }
+            return recordedSurge(context, nodeId);
         } catch (RemoteException e) {
-            extraTasks.scaleDown(context);
+            recordedSurge(context, nodeId).scaleDown(context);
             setAvailability(context, nodeId, snapshot.availability());
             throw e;
+        }
+    }
+
+    private void awaitSurge(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
+            throws RemoteException, InterruptedException {
+        List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
+                .awaitAll(
+                        address.label() + ": the replacements for the node's tasks did not start",
+                        status -> !status.surges().containsKey(nodeId)
+                                || lacksExtraTasks(status, nodeId)
+                                || status.stayingWithout(nodeId) >= snapshot.requiredTasks(status));
+        for (ReplicaStatus service : unschedulable) {
+            if (service.runningElsewhere(nodeId) < snapshot.requiredTasks(service)) {
+                throw noCapacityError(service);
+            }
+            context.progress("warning: service " + service.name() + " may run fewer than " + service.replicas()
+                    + " tasks, because the other nodes cannot take those of all nodes that are drained at once");
         }
     }
 
@@ -157,8 +183,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     record Surge(String nodeId, List<ReplicaStatus> services) {
 
         /**
-         * Adds the extra replicas and records their number in a label. A service that already has the label is left
-         * unchanged.
+         * Adds the extra replicas that the label does not record yet, and records them.
          */
         void scaleUp(ApplyContext context) throws RemoteException, InterruptedException {
             for (ReplicaStatus service : services) {
@@ -166,18 +191,11 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                 context.progress(
                         "scaling up service " + service.name() + " by " + extra + " before the node is drained");
                 updateReplicas(context, service, (replicas, labels) -> {
-                    if (labels.has(labelKey())) {
-                        return replicas;
-                    }
+                    long added = labels.path(labelKey()).asLong(0);
                     labels.put(labelKey(), Long.toString(extra));
-                    return replicas + extra;
+                    return replicas - added + extra;
                 });
             }
-        }
-
-        /** Returns whether the service is part of this surge. */
-        boolean includes(ReplicaStatus service) {
-            return services.stream().anyMatch(included -> included.id().equals(service.id()));
         }
 
         /**

@@ -115,6 +115,15 @@ public record ReplicaStatus(
         return totalRunning() - runningOn(nodeId);
     }
 
+    /** Returns the number of running tasks that are neither on the node, nor about to stop in another node's drain. */
+    public long stayingWithout(String nodeId) {
+        return runningElsewhere(nodeId)
+                - surges.entrySet().stream()
+                        .filter(surge -> !surge.getKey().equals(nodeId))
+                        .mapToLong(surge -> Math.min(surge.getValue(), runningOn(surge.getKey())))
+                        .sum();
+    }
+
     /** Returns whether fewer tasks are running than desired. */
     public boolean isDegraded() {
         return totalRunning() < replicas;

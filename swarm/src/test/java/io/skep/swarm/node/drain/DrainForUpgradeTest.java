@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -14,25 +13,16 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
-import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.node.membership.ApplyNodeSettings;
 import io.skep.swarm.node.membership.OverlayProbe;
-import io.skep.swarm.node.model.PreDrainSnapshot;
-import io.skep.swarm.status.ServiceStatus;
-import io.skep.swarm.status.SwarmStatusReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests draining a node before its engine is changed, and the checks that follow. */
-class DrainForUpgradeTest {
-
-    private static final Address A = Fleet.node("a");
-    private static final Address B = Fleet.node("b");
+class DrainForUpgradeTest extends DrainFixture {
 
     @Test
     void a_node_is_drained_and_its_tasks_run_elsewhere() throws Exception {
@@ -105,27 +95,6 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_start_first_service_is_scaled_up_before_any_task_is_stopped() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
-        createService(fleet, "web", 3, "start-first", true);
-
-        fleet.context.run(drainSteps(B, "start-first"));
-
-        assertThat(fleet.engine("a").writes().stream()
-                        .filter(write -> write.contains("/update"))
-                        .skip(3) // the updates from joining the nodes
-                        .toList())
-                .satisfiesExactly(
-                        pause -> assertThat(pause).contains("/nodes/"),
-                        scaleUp -> assertThat(scaleUp).contains("/services/"),
-                        drain -> assertThat(drain).contains("/nodes/"),
-                        scaleDown -> assertThat(scaleDown).contains("/services/"));
-        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
-        assertThat(replicas(fleet, "web")).isEqualTo(3);
-        assertThat(runningTaskNodes(fleet)).hasSize(3).doesNotContain(id(fleet, B));
-    }
-
-    @Test
     void overlay_connectivity_must_return_if_it_existed_before() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.engine("a")
@@ -144,89 +113,6 @@ class DrainForUpgradeTest {
         fleet.engine("b").answers(OverlayProbe.connectCommand("10.0.0.2"), refused);
         new CheckUpgraded(B, "").run(fleet.context);
         assertThat(fleet.context.lines()).anyMatch(line -> line.contains("overlay traffic flows to and from b"));
-    }
-
-    @Test
-    void a_surge_left_by_an_interrupted_run_is_undone_first() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
-        createService(fleet, "web", 4, "start-first", true);
-        String service =
-                fleet.swarmOf("a").objects("services").getFirst().path("ID").asString("");
-        fleet.swarmOf("a")
-                .byHand(
-                        "services",
-                        service,
-                        object -> ((ObjectNode) object.path("Spec").path("Labels"))
-                                .put("io.skep.surge." + id(fleet, B), "1"));
-
-        fleet.context.run(drainSteps(B, "start-first"));
-
-        assertThat(replicas(fleet, "web")).isEqualTo(3);
-        assertThat(fleet.swarmOf("a")
-                        .objects("services")
-                        .getFirst()
-                        .path("Spec")
-                        .toString())
-                .doesNotContain("io.skep.surge");
-    }
-
-    @Test
-    void does_not_surge_unmanaged_services_or_when_surge_is_none() throws Exception {
-        Fleet unmanagedFleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        createService(unmanagedFleet, "theirs", 2, "start-first", false);
-        unmanagedFleet.context.run(drainSteps(B, "all"));
-        assertThat(unmanagedFleet.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
-
-        Fleet noSurgeFleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        createService(noSurgeFleet, "web", 2, "start-first", true);
-        noSurgeFleet.context.run(drainSteps(B, "none"));
-        assertThat(noSurgeFleet.engine("a").writes()).noneMatch(write -> write.contains("/services/"));
-    }
-
-    @Test
-    void an_imported_service_surges_like_a_created_one() throws Exception {
-        Fleet fleet = new Fleet("a", "b", "c").formSwarm("a=manager", "b=worker", "c=worker");
-        createService(fleet, "web", 3, "start-first", false);
-        String service =
-                fleet.swarmOf("a").objects("services").getFirst().path("ID").asString("");
-        fleet.context.addOutputs(
-                Address.of("service", "web"),
-                Entries.NONE.with("service_id", Values.text(service)).with(OwnerLabels.IMPORTED, Values.bool(true)));
-
-        fleet.context.run(drainSteps(B, "start-first"));
-
-        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
-        assertThat(SwarmStatusReader.read(fleet.context).orElseThrow().services())
-                .allMatch(ServiceStatus::managed);
-    }
-
-    @Test
-    void the_drain_is_refused_if_no_node_can_run_an_extra_task() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        ObjectNode spec = createService(fleet, "web", 1, "start-first", true, "node.role==worker");
-        assertThat(spec).isNotNull();
-
-        assertThatThrownBy(() -> fleet.context.run(drainSteps(B, "start-first")))
-                .isInstanceOf(RemoteException.class)
-                .hasMessageContainingAll(
-                        "b was not drained: service web starts new tasks first, but no other node can run an extra task",
-                        "no suitable node",
-                        "surge = \"none\"");
-        assertThat(availability(fleet, B)).isEqualTo("active");
-        assertThat(replicas(fleet, "web")).isEqualTo(1);
-    }
-
-    @Test
-    void a_refused_drain_restores_the_previous_availability() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
-        createService(fleet, "web", 1, "start-first", true, "node.role==worker");
-        fleet.context.run(List.of(new SnapshotServices(B)));
-        PreDrainSnapshot snapshot = PreDrainSnapshot.required(fleet.context, B);
-        fleet.context.addOutputs(B, new PreDrainSnapshot("pause", snapshot.running(), List.of(), false).outputs());
-
-        assertThatThrownBy(() -> fleet.context.run(List.of(new DrainForUpgrade(B, "start-first"))))
-                .hasMessageContaining("b was not drained");
-        assertThat(availability(fleet, B)).isEqualTo("pause");
     }
 
     @Test
@@ -419,63 +305,5 @@ class DrainForUpgradeTest {
         spec.withObject("/TaskTemplate/ContainerSpec").put("Image", name + ":1");
         spec.withObject("/TaskTemplate/Resources/Reservations").put("MemoryBytes", reservedMemory);
         fleet.swarmOf("a").makeByHand("services", spec);
-    }
-
-    private static List<Step> drainSteps(Address node, String surge) {
-        return List.of(new SnapshotServices(node), new DrainForUpgrade(node, surge));
-    }
-
-    private static ObjectNode createService(
-            Fleet fleet, String name, int replicas, String order, boolean managed, String... constraints) {
-        ObjectNode spec = EngineJson.object().put("Name", name);
-        ObjectNode labels = EngineJson.object();
-        if (managed) {
-            OwnerLabels.write(labels, Fleet.OWNERSHIP, Address.of("service", name), Entries.NONE);
-        }
-        spec.set("Labels", labels);
-        spec.set(
-                "Mode",
-                EngineJson.object().set("Replicated", EngineJson.object().put("Replicas", replicas)));
-        spec.set("UpdateConfig", EngineJson.object().put("Order", order));
-        ObjectNode template = EngineJson.object();
-        template.set("ContainerSpec", EngineJson.object().put("Image", "img:1"));
-        ArrayNode constraintArray = EngineJson.array();
-        List.of(constraints).forEach(constraintArray::add);
-        template.set("Placement", EngineJson.object().set("Constraints", constraintArray));
-        spec.set("TaskTemplate", template);
-        FakeSwarm swarm = fleet.swarmOf("a");
-        swarm.makeByHand("services", spec);
-        return spec;
-    }
-
-    private static List<String> runningTaskNodes(Fleet fleet) {
-        return fleet.swarmOf("a").objects("tasks").stream()
-                .filter(task -> task.path("Status").path("State").asString("").equals("running"))
-                .map(task -> task.path("NodeID").asString(""))
-                .toList();
-    }
-
-    private static int replicas(Fleet fleet, String name) {
-        return fleet.swarmOf("a").objects("services").stream()
-                .filter(service ->
-                        service.path("Spec").path("Name").asString("").equals(name))
-                .mapToInt(service -> service.path("Spec")
-                        .path("Mode")
-                        .path("Replicated")
-                        .path("Replicas")
-                        .asInt())
-                .sum();
-    }
-
-    private static String availability(Fleet fleet, Address node) {
-        return fleet.swarmOf("a").objects("nodes").stream()
-                .filter(each -> each.path("ID").asString("").equals(id(fleet, node)))
-                .map(each -> each.path("Spec").path("Availability").asString(""))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static String id(Fleet fleet, Address node) {
-        return Values.textOf(fleet.context.outputs(node), "node_id").orElseThrow();
     }
 }
