@@ -1,5 +1,6 @@
 package io.skep.swarm.adopt;
 
+import io.skep.plans.text.eval.function.EncodingFunctions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -7,21 +8,23 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Keeps what looks like a secret out of a generated topology, by putting a reference or a sensitive variable in its place. Not thread-safe. */
 public final class SecretExtractor {
@@ -34,11 +37,16 @@ public final class SecretExtractor {
     private static final Pattern NAME =
             Pattern.compile("(?i)" + WORD + "|basicauth|[_.-](pass|pwd|key|salt)$|requirepass");
     private static final Pattern CONTENT = Pattern.compile("(?i)://[^/\\s:@]*:[^/\\s@]+@|PRIVATE KEY-----|(" + WORD
-            + ")\\w*(?<!_file)\"?\\s*[=:]\\s*\"?[^\\s\"/$]|requirepass\\s+\\S");
+            + ")\\w*(?<!_file)\"?\\s*[=:]\\s*\"?[^\\s\"/$]|requirepass\\s+[^\\s$]"
+            + "|://[\\w-]{20,}@|\"auth\"\\s*:\\s*\"[^\"$]|(?-i:(Basic|Bearer) (?![a-z]+\\b))[\\w+/.-]{8,}");
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{11,}={0,2}");
     private static final Pattern HARMLESS =
             Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
 
-    private final Map<String, String> references;
+    /** The longest text comes first, because one may start with another. */
+    private final Map<String, String> references =
+            new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+
     private final Map<String, String> expressions;
     private final Predicate<String> isKnownSecret;
     private final Predicate<String> isTaken;
@@ -53,8 +61,11 @@ public final class SecretExtractor {
      * @param isTaken whether the topology has a variable of a name
      */
     public SecretExtractor(Map<String, String> references, Predicate<String> isKnownSecret, Predicate<String> isTaken) {
-        this.references = new TreeMap<>(references);
-        this.expressions = new HashMap<>(references);
+        references.forEach((text, expression) -> {
+            this.references.put(EncodingFunctions.urlEncode(text), "urlencode(" + expression + ")");
+            this.references.put(text, expression);
+        });
+        this.expressions = new HashMap<>(this.references);
         this.isKnownSecret = isKnownSecret;
         this.isTaken = isTaken;
     }
@@ -107,11 +118,7 @@ public final class SecretExtractor {
                             items.get(index)))
                     .toList());
         } else if (value instanceof Text(String text) && isSecret(name, text)) {
-            String expression = expressions.containsKey(text)
-                    ? expressions.get(text)
-                    : template(name, text)
-                            .orElseGet(
-                                    () -> expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text)));
+            String expression = expressionFor(owner, name, text);
             replaced.add(owner + ": " + name
                     + (expression.startsWith("\"") ? " is a template with a reference" : " is " + expression));
             return HclBlockWriter.expression(expression);
@@ -119,23 +126,73 @@ public final class SecretExtractor {
         return value;
     }
 
-    /** Returns a text as a template around the secrets that the topology has, as for a URL, unless the rest may hold another. */
-    private Optional<String> template(String name, String text) {
-        if (references.keySet().stream().noneMatch(text::contains)) {
-            return Optional.empty();
+    /**
+     * Returns an expression that keeps each reference in a text, so that the text follows a rotation. What is around them becomes
+     * a template, as for a URL, or a variable with placeholders if it may hold another secret.
+     */
+    private String expressionFor(String owner, String name, String text) {
+        decodedParts(text).forEach((encoded, decoded) -> {
+            if (holdsReference(decoded)) {
+                references.put(encoded, "base64encode(" + expressionFor(owner, "encoded", decoded) + ")");
+            }
+        });
+        if (references.containsKey(text)) {
+            return references.get(text);
+        } else if (!holdsReference(text)) {
+            return variableFor(owner, name, text);
         }
         Pattern known =
                 Pattern.compile(references.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
+        List<String> parts = List.of(known.splitWithDelimiters(text, -1));
         String rest = known.matcher(text).replaceAll("\\$").replace(":$@", "@");
-        if (isSecret(rest.matches("\\w+://\\S*|Bearer \\$") ? "" : name, rest)) {
-            return Optional.empty();
+        if (!isSecret(rest.matches("\\w+://\\S*|(Basic|Bearer) \\$") ? "" : name, rest)) {
+            return parts.stream()
+                    .map(part -> references.containsKey(part)
+                            ? "${" + references.get(part) + "}"
+                            // Before an interpolation, a dollar sign would escape it.
+                            : ValuePrinter.quote(part).replaceAll("^\"|\"$", "").replaceFirst("\\$+$", "\\${\"$0\"}"))
+                    .collect(Collectors.joining("", "\"", "\""));
         }
-        return Optional.of(Stream.of(known.splitWithDelimiters(text, -1))
-                .map(part -> references.containsKey(part)
-                        ? "${" + references.get(part) + "}"
-                        // Before an interpolation, a dollar sign would escape it.
-                        : ValuePrinter.quote(part).replaceAll("^\"|\"$", "").replaceFirst("\\$+$", "\\${\"$0\"}"))
-                .collect(Collectors.joining("", "\"", "\"")));
+        List<String> found =
+                parts.stream().filter(references::containsKey).distinct().toList();
+        String expression = variableFor(
+                owner,
+                name,
+                parts.stream()
+                        .map(part -> found.contains(part) ? placeholder(found.indexOf(part)) : part)
+                        .collect(Collectors.joining()));
+        for (int index = 0; index < found.size(); index++) {
+            expression = "replace(%s, \"%s\", %s)"
+                    .formatted(expression, placeholder(index), references.get(found.get(index)));
+        }
+        return expression;
+    }
+
+    private static String placeholder(int index) {
+        return "<generated secret " + (index + 1) + ">";
+    }
+
+    private boolean holdsReference(String text) {
+        return references.keySet().stream().anyMatch(text::contains);
+    }
+
+    private String variableFor(String owner, String name, String text) {
+        return expressions.computeIfAbsent(text, _ -> "var." + declare(owner, name, text));
+    }
+
+    /** Returns the text for which each run of Base64 stands, as in a Basic header. */
+    private static Map<String, String> decodedParts(String text) {
+        Map<String, String> decoded = new TreeMap<>();
+        BASE64.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(run -> run.length() % 4 == 0)
+                .forEach(run -> decoded.put(run, new String(Base64.getDecoder().decode(run), StandardCharsets.UTF_8)));
+        decoded.entrySet()
+                .removeIf(run -> !Base64.getEncoder()
+                        .encodeToString(run.getValue().getBytes(StandardCharsets.UTF_8))
+                        .equals(run.getKey()));
+        return decoded;
     }
 
     private boolean isSecret(String name, String text) {
@@ -143,6 +200,7 @@ public final class SecretExtractor {
                         .anyMatch(known -> known.length() < 8 ? text.equals(known) : text.contains(known))
                 || isKnownSecret.test(text)
                 || CONTENT.matcher(text).find()
+                || decodedParts(text).values().stream().anyMatch(decoded -> isSecret("", decoded))
                 || (NAME.matcher(name).find()
                         && !text.startsWith("--")
                         && !name.matches("(?i).*[_-]file")

@@ -17,8 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretExtractorTest {
 
-    private final SecretExtractor extractor =
-            new SecretExtractor(Map.of("amber7walnut", "random_password.db.result"), _ -> false, "web_token"::equals);
+    private final SecretExtractor extractor = new SecretExtractor(
+            Map.of("amber7walnut", "random_password.db.result", "p@ss/w*rd~", "random_password.mq.result"),
+            _ -> false,
+            "web_token"::equals);
 
     private String written(Map<String, Value> body) {
         AdoptedResource service = new AdoptedResource(
@@ -37,8 +39,15 @@ class SecretExtractorTest {
             DSN              | pg://ann:amber7walnut@db   | "pg://ann:${random_password.db.result}@db"
             PRICE            | "$amber7walnut             | "\\"${"$"}${random_password.db.result}"
             JDBC             | a?password=amber7walnut&b  | "a?password=${random_password.db.result}&b"
-            SECRET_KEYS      | amber7walnut,OLDKEY123456  | var.web_secret_keys
-            BOTH             | a=amber7walnut token=abc   | var.web_both
+            SECRET_KEYS      | amber7walnut,OLDKEY123456  | replace(var.web_secret_keys, "<generated secret 1>", random_password.db.result)
+            BOTH             | a=amber7walnut token=abc   | replace(var.web_both, "<generated secret 1>", random_password.db.result)
+            BROKER           | mq://a:p%40ss%2Fw%2Ard~@mq | "mq://a:${urlencode(random_password.mq.result)}@mq"
+            CONF             | requirepass amber7walnut   | "requirepass ${random_password.db.result}"
+            HEADER           | Basic YTphbWJlcjd3YWxudXQ= | "Basic ${base64encode("a:${random_password.db.result}")}"
+            OTHER            | Basic YW5uOmh1bnRlcjI=     | var.web_other
+            BLOB             | cGFzc3dvcmQ9aHVudGVyMg==   | var.web_blob
+            SENTRY | https://0123456789abcdef0123@h/1     | var.web_sentry
+            TITLE            | Basic authentication       | "Basic authentication"
             PW               | amber7walnut               | random_password.db.result
             DB_PASSWORD_FILE | /run/secrets/db            | "/run/secrets/db"
             USE_TOKEN        | true                       | "true"
@@ -47,6 +56,14 @@ class SecretExtractorTest {
     void a_variable_of_the_environment_is_written_as(String name, String value, String expected) {
         assertThat(written(Map.of("env", Values.textEntries(Map.of(name, value)))))
                 .contains(name + " = " + expected);
+    }
+
+    @Test
+    void a_variable_holds_no_copy_of_a_generated_secret() {
+        written(Map.of("env", Values.textEntries(Map.of("BOTH", "a=amber7walnut token=abc b=amber7walnut"))));
+
+        assertThat(extractor.variables())
+                .isEqualTo(Map.of("web_both", "a=<generated secret 1> token=abc b=<generated secret 1>"));
     }
 
     @Test

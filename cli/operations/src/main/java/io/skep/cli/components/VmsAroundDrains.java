@@ -241,7 +241,8 @@ final class VmsAroundDrains implements OrderRule {
                                         + Wording.list(down, MAX_LISTED) + ".")
                         .withHint(
                                 host.is(Kinds.HOST)
-                                        ? "Remove the reference between the machines, or use a fixed value in its place."
+                                        ? "Remove the references and depends_on between the machines. The state keeps them until an apply,"
+                                                + " so apply that edit alone, before the change that replaces a VM."
                                         : "Set create_before_destroy in its lifecycle block, and a new name if it needs one. Or declare a second"
                                                 + " resource, switch the VMs to it, and remove the first."));
             }

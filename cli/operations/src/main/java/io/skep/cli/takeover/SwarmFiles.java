@@ -121,7 +121,9 @@ public record SwarmFiles(
     private static Map<String, String> generatedSecrets(ResourceState stored) {
         Map<String, String> references = new TreeMap<>();
         ProviderObject.attributes(stored.outputs()).entries().forEach((name, value) -> {
-            if (StoredSecret.content(value) instanceof Value.Text(String text)
+            // Its provider does not mark a random ID, which often serves as a key.
+            Value secret = stored.address().is("random_id") ? value : StoredSecret.content(value);
+            if (secret instanceof Value.Text(String text)
                     && text.length() >= MIN_SECRET_LENGTH
                     && stored.spec().get(name) instanceof Value.Nothing
                     && !OpaqueValues.containsSecret(stored.spec())) {

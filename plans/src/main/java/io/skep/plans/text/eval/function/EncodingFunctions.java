@@ -28,7 +28,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Functions that encode and decode Base64, JSON, YAML, CSV and URLs. */
-final class EncodingFunctions {
+public final class EncodingFunctions {
 
     static final List<Function> ALL = List.of(
             Function.named("jsonencode")
@@ -59,13 +59,16 @@ final class EncodingFunctions {
                     .param(TEXT, "source")
                     .param(TEXT, "encoding")
                     .implementedBy(args -> new Text(decodeText(args, charset(args)))),
-            Function.named("urlencode")
-                    .param(TEXT, "str")
-                    .implementedBy(args -> new Text(URLEncoder.encode(args.text(0), StandardCharsets.UTF_8)
-                            .replace("%7E", "~")
-                            .replace("*", "%2A"))));
+            Function.named("urlencode").param(TEXT, "str").implementedBy(args -> new Text(urlEncode(args.text(0)))));
 
     private EncodingFunctions() {}
+
+    /** Returns the result of {@code urlencode}. */
+    public static String urlEncode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("%7E", "~")
+                .replace("*", "%2A");
+    }
 
     static Value base64(byte[] bytes) {
         return new Text(Base64.getEncoder().encodeToString(bytes));
