@@ -103,12 +103,20 @@ public final class DeclaredVms implements PlanCheck {
                                     + " a new driver or new parts, and also replaces the resources that they name.")
                     .withHint("Apply the change to the driver block first, and then the one that replaces the VM."));
         }
+        Optional<String> name = HostSpec.Stored.of(replace.before()).name();
+        boolean isRenamed = name.isPresent()
+                && !name.equals(HostSpec.Stored.of(replace.after()).name());
         return keepsKnownResources || ChangedDriver.keepsMachine(replace.before())
                 ? Optional.of(Diagnostic.error(
                                 "Cannot replace a host without its VM",
                                 "This plan replaces " + context.describe(host) + ", but not its machine, "
                                         + vm.resource() + ".")
-                        .with(NextStep.skep("apply", "-replace=" + vm.resource())))
+                        .with(
+                                isRenamed
+                                        ? NextStep.manual(
+                                                "Its name changes. To keep the machine, set name = \"" + name.get()
+                                                        + "\" in " + host + ". To replace it, add -replace for the VM.")
+                                        : NextStep.skep("apply", "-replace=" + vm.resource())))
                 : Optional.empty();
     }
 

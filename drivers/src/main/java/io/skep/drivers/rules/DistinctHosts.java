@@ -31,8 +31,8 @@ public final class DistinctHosts implements PlanCheck {
         Map<String, Address> names = new HashMap<>();
         Map<String, Address> locations = new HashMap<>();
         for (Address address : context.desiredAddresses(HostType.KIND)) {
-            Host host = HOST.read(context.spec(address).orElse(Entries.NONE));
-            host.name().ifPresent(name -> {
+            Entries spec = context.spec(address).orElse(Entries.NONE);
+            HOST.read(spec).name().ifPresent(name -> {
                 Address other = names.putIfAbsent(name, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
@@ -41,7 +41,7 @@ public final class DistinctHosts implements PlanCheck {
                             .withHint("Rename one of them."));
                 }
             });
-            location(host).ifPresent(location -> {
+            location(spec).ifPresent(location -> {
                 Address other = locations.putIfAbsent(location, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
@@ -58,7 +58,8 @@ public final class DistinctHosts implements PlanCheck {
      * Returns a host's address, port and jump hosts. The same address behind different jump hosts is a different
      * machine.
      */
-    private static Optional<String> location(Host host) {
+    static Optional<String> location(Entries spec) {
+        Host host = HOST.read(spec);
         String route = host.access().jump().stream()
                 .map(hop -> " through " + hop.host().or(hop::address).orElse("a jump host"))
                 .collect(Collectors.joining());

@@ -36,7 +36,8 @@ public final class TopologyFacts {
             Optional<String> advertiseAddr,
             @Named("advertise_addr") Value rawAdvertiseAddr,
             Optional<String> listenAddr,
-            Optional<String> dataPathAddr) {
+            Optional<String> dataPathAddr,
+            Optional<String> nodeId) {
         private static final SpecReader<SwarmNode> READER = SpecReader.of(SwarmNode.class);
 
         public static SwarmNode of(Entries values) {

@@ -13,6 +13,7 @@ import io.skep.drivers.rules.DeclaredJumpHosts;
 import io.skep.drivers.rules.DeclaredVms;
 import io.skep.drivers.rules.DistinctHosts;
 import io.skep.drivers.rules.ImpliedHostImports;
+import io.skep.drivers.rules.RenamedHosts;
 import io.skep.drivers.rules.SuccessorHostKeys;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
@@ -140,6 +141,7 @@ public record Components(
         rules.add(new PreloadsBeforeServices());
         rules.add(new ImageChecksBeforeRemovals());
         rules.add(new CutOffNodes());
+        rules.add(new RenamedHosts());
         return new Components(types, blocks, rules, Components::createConnections);
     }
 

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that a host changes between the drivers generic and provider in place, if its machine stays the same. */
 class ChangedDriverTest extends ProviderVmsFixture {
@@ -41,6 +43,57 @@ class ChangedDriverTest extends ProviderVmsFixture {
         edit("\"one\"", "\"two\"");
         apply();
         assertEachInItsTurn(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_renamed_block_keeps_its_nodes_or_is_refused(boolean generic) throws IOException {
+        if (!generic) {
+            edit(GENERIC, PROVIDER);
+        }
+        apply();
+
+        edit("host \"all\" {", "host \"nodes\" {");
+        assertThat(refusal())
+                .contains(
+                        "would remove the node of both from the swarm",
+                        "moved block from host.all[\"echo\"] to host.nodes[\"echo\"], and keep name = \"echo\"");
+
+        edit("service \"web\"", "moved {\nfrom = host.all\nto = host.nodes\n}\nservice \"web\"");
+        assertThat(apply()).contains("0 to add, 0 to change, 0 to destroy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_host_does_not_take_the_machine_that_another_gives_up(boolean swapped) throws IOException {
+        apply();
+        edit(
+                "local.addresses[each.key]",
+                "local.addresses[lookup({ delta = \"echo\", echo = \"delta\" }, each.key, each.key)]");
+        if (!swapped) {
+            edit("for_each = fake_vm.all", "for_each = setsubtract(keys(fake_vm.all), [\"echo\"])");
+        }
+
+        assertThat(refusal())
+                .contains("takes the machine of host.all[\"echo\"]", "would remove the node of both from the swarm")
+                .doesNotContain("takes the machine of host.all[\"delta\"]");
+    }
+
+    @Test
+    void a_renamed_block_that_declares_no_node_gets_a_warning() throws IOException {
+        apply();
+        edit("host \"all\" {", "host \"nodes\" {");
+        edit("swarm { role = each.key == \"delta\" || each.key == \"echo\" ? \"worker\" : \"manager\" }", "");
+        edit(TOPOLOGY.substring(TOPOLOGY.indexOf("service \"web\"")), "");
+
+        assertThat(succeed("plan")).contains("Warning: Two hosts would share a machine");
+    }
+
+    @Test
+    void a_new_name_is_refused_with_the_way_to_keep_the_machine() throws IOException {
+        edit(GENERIC, PROVIDER + "name = \"new-${each.key}\"\n");
+
+        assertThat(refusal()).contains("To keep the machine, set name = \"echo\"");
     }
 
     @Test

@@ -1,0 +1,91 @@
+package io.skep.drivers.rules;
+
+import io.skep.drivers.host.BackingVm;
+import io.skep.drivers.host.HostSpec;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.facts.TopologyFacts.SwarmNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds a machine that one host takes before another has given it up, as after a rename without a {@code moved} block, or when a
+ * list of addresses shifts. The new host finds everything in place, and destroying the old one then takes it away. Runs after the
+ * rules that order nodes.
+ */
+public final class RenamedHosts implements OrderRule {
+
+    @Override
+    public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
+        Map<String, Address> byNode = new HashMap<>();
+        Map<String, Address> byLocation = new HashMap<>();
+        for (Address host : context.desiredAddresses(Kinds.HOST)) {
+            if (!isReplaced(context, host)) {
+                nodeId(context, host).ifPresent(id -> byNode.put(id, host));
+            }
+            context.spec(host).flatMap(DistinctHosts::location).ifPresent(location -> byLocation.put(location, host));
+        }
+        List<Diagnostic> problems = new ArrayList<>();
+        for (Address host : context.addresses(Kinds.HOST)) {
+            if ((context.change(host) instanceof Change.Delete || isReplaced(context, host))
+                    && context.observed(host) instanceof Observed.Present(Entries values, Entries _)
+                    && BackingVm.of(values)
+                            .filter(vm -> vm.isDestroyed(context))
+                            .isEmpty()) {
+                nodeId(context, host)
+                        .map(byNode::get)
+                        .or(() -> DistinctHosts.location(values).map(byLocation::get))
+                        .filter(successor -> !successor.equals(host) && !follows(graph, successor, host))
+                        .ifPresent(successor -> problems.add(problem(context, host, values, successor)));
+            }
+        }
+        return problems;
+    }
+
+    private static Diagnostic problem(PlanContext context, Address host, Entries values, Address successor) {
+        Optional<String> node = nodeId(context, host);
+        boolean losesNode = node.isPresent()
+                && context.spec(successor.node()).isPresent()
+                && (isReplaced(context, successor) || node.equals(nodeId(context, successor)));
+        Diagnostic problem = Diagnostic.error(
+                        "Two hosts would share a machine",
+                        context.describe(successor) + " takes the machine of " + host + ". Destroying the latter "
+                                + (losesNode
+                                        ? "would remove the node of both from the swarm."
+                                        : "undoes what skep set up there, even if the former declares it too."))
+                .withHint("Add a moved block from " + host + " to " + successor + ", and keep name = \""
+                        + HostSpec.Stored.of(values).name().orElse(host.label()) + "\"."
+                        + (context.isStored(successor)
+                                ? " That address must be free, so move from count to the keys of a for_each."
+                                : ""));
+        return losesNode ? problem : problem.asWarning();
+    }
+
+    /** Returns whether a node joins only after another's steps, which then have left the machine. */
+    private static boolean follows(StepGraph graph, Address successor, Address host) {
+        List<Node> joining = graph.steps(successor.node());
+        List<Node> leaving = graph.steps(host.node());
+        return !joining.isEmpty() && !leaving.isEmpty() && graph.comesAfter(joining.getFirst(), leaving.getLast());
+    }
+
+    private static boolean isReplaced(PlanContext context, Address host) {
+        return context.change(host) instanceof Change.Replace;
+    }
+
+    private static Optional<String> nodeId(PlanContext context, Address host) {
+        return context.observed(host.node()) instanceof Observed.Present present
+                ? SwarmNode.of(present.outputs()).nodeId().filter(id -> !id.isEmpty())
+                : Optional.empty();
+    }
+}
