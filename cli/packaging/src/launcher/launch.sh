@@ -24,6 +24,24 @@ esac
 skep_cache=$skep_installation/cache/$skep_cache.aot
 [ -r "$skep_cache" ] || skep_cache=
 
+# Only the optimizing compiler uses the processor's instructions for ciphers and digests. Commands that can send much data
+# get it for those classes: no other method reaches its thresholds. See docs/decisions/start-up.md.
+skep_compiler=-XX:TieredStopAtLevel=1
+case " $* " in
+*' apply '* | *' rehearse '* | *' scp '* | *' volume '* | *' swarm '* | *' bundle '*)
+    skep_compiler=-XX:CompileCommand=quiet
+    for skep_name in Calls VirtualCalls InlinedCalls Branches Checkcasts; do
+        skep_compiler="$skep_compiler -XX:-C1Profile$skep_name"
+    done
+    for skep_name in Invocation MinInvocation Compile BackEdge; do
+        skep_compiler="$skep_compiler -XX:Tier4${skep_name}Threshold=1000000000"
+    done
+    for skep_name in 'com.sun.crypto.provider.G*' com.sun.crypto.provider.CounterMode sun.security.provider.SHA2 sun.security.provider.DigestBase; do
+        skep_compiler="$skep_compiler -XX:CompileCommand=CompileThresholdScaling,$skep_name::*,0.0000002"
+    done
+    ;;
+esac
+
 # Messages suggest commands as the user would enter them: by name, if the PATH leads here.
 skep_command=$0
 if [ "$(command -v -- "${0##*/}")" = "$0" ]; then skep_command=${0##*/}; fi
@@ -38,9 +56,9 @@ fi
 # -Xlog: a stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
 # ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
 set -f
-# shellcheck disable=SC2086 # SKEP_JAVA_OPTS is a list of options
+# shellcheck disable=SC2086 # skep_compiler and SKEP_JAVA_OPTS are lists of options
 exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} -Xlog:aot*=off -Xlog:cds*=off \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching \
-    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xss128m \
+    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders $skep_compiler -XX:-UsePerfData -Xss128m \
     ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
     -cp "$skep_class_path" io.skep.cli.Main "$@"

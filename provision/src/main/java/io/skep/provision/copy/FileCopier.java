@@ -19,7 +19,8 @@ import java.util.function.Function;
  */
 public record FileCopier(Function<Optional<String>, FileTree> trees, boolean recursive, CopyListener progress) {
 
-    private static final int BUFFER_SIZE = 256 * 1024;
+    /** Fits into one write to OpenSSH. */
+    private static final int BUFFER_SIZE = 255 * 1024;
 
     /**
      * Copies all sources to the destination.

@@ -1,6 +1,7 @@
 package io.skep.provision.ssh;
 
 import io.skep.provision.ssh.transport.SshLink;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -27,17 +28,16 @@ public final class HostFiles implements FileTree, AutoCloseable {
     /** The number of requests in flight at once. */
     private static final int MAX_PENDING_REQUESTS = 16;
 
-    /** The largest write that every server accepts. A larger request may never be answered. */
-    private static final int MAX_WRITE_BYTES = 32 * 1024;
-
     private final String host;
     private final SshLink link;
     private final SFTPClient client;
+    private final int maxWriteBytes;
 
-    HostFiles(String host, SshLink link, SFTPClient client) {
+    HostFiles(String host, SshLink link, SFTPClient client) throws IOException {
         this.host = host;
         this.link = link;
         this.client = client;
+        this.maxWriteBytes = SftpSession.maxWriteBytes(client.getSFTPEngine());
     }
 
     @Override
@@ -81,8 +81,8 @@ public final class HostFiles implements FileTree, AutoCloseable {
         return new FilterOutputStream(file.new RemoteFileOutputStream(0, MAX_PENDING_REQUESTS)) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int written = 0; written < length; written += MAX_WRITE_BYTES) {
-                    out.write(bytes, offset + written, Math.min(MAX_WRITE_BYTES, length - written));
+                for (int written = 0; written < length; written += maxWriteBytes) {
+                    out.write(bytes, offset + written, Math.min(maxWriteBytes, length - written));
                 }
             }
 

@@ -3,8 +3,11 @@ package io.skep.provision.ssh;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.TimeUnit;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.Session.Subsystem;
+import net.schmizz.sshj.sftp.PacketType;
+import net.schmizz.sshj.sftp.Response;
 import net.schmizz.sshj.sftp.SFTPClient;
 import net.schmizz.sshj.sftp.SFTPEngine;
 
@@ -14,12 +17,33 @@ import net.schmizz.sshj.sftp.SFTPEngine;
  */
 final class SftpSession extends SFTPEngine {
 
+    /** The size of write that every server accepts. */
+    private static final int PORTABLE_WRITE_BYTES = 32 * 1024;
+
+    private static final int MAX_WRITE_BYTES = 256 * 1024;
+
     private SftpSession(SSHClient client) throws IOException {
         super(client);
     }
 
     static SFTPClient open(SSHClient client) throws IOException {
         return new SFTPClient(new SftpSession(client).init());
+    }
+
+    /** Returns the largest write that the server accepts (section 4.8 of OpenSSH's PROTOCOL file). A larger one may never be answered. */
+    static int maxWriteBytes(SFTPEngine session) throws IOException {
+        if (!session.supportsServerExtension("limits", "openssh.com")) {
+            return PORTABLE_WRITE_BYTES;
+        }
+        Response limits = session.request(session.newExtendedRequest("limits@openssh.com"))
+                .retrieve(session.getTimeoutMs(), TimeUnit.MILLISECONDS);
+        if (limits.getType() != PacketType.EXTENDED_REPLY) {
+            return PORTABLE_WRITE_BYTES;
+        }
+        limits.readUInt64(); // the longest packet
+        limits.readUInt64(); // the longest read
+        long longestWrite = limits.readUInt64();
+        return longestWrite == 0 ? PORTABLE_WRITE_BYTES : Math.clamp(longestWrite, 1, MAX_WRITE_BYTES);
     }
 
     /**

@@ -45,7 +45,7 @@ public final class SecretExtractor {
 
     /** The longest text comes first, because one may start with another. */
     private final Map<String, String> references =
-            new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+            new TreeMap<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     private final Map<String, String> expressions;
     private final Predicate<String> isKnownSecret;

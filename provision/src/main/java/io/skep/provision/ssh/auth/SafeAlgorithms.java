@@ -4,6 +4,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Security;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import net.schmizz.sshj.DefaultConfig;
@@ -25,7 +26,10 @@ public final class SafeAlgorithms {
         EcdsaAliasProvider.ensureRegistered();
         DefaultConfig config = new DefaultConfig();
         config.setKeyExchangeFactories(onlyStrong(config.getKeyExchangeFactories()));
-        config.setCipherFactories(onlyStrong(config.getCipherFactories()));
+        // GCM needs no separate pass for a MAC, which is most of the work on processors without SHA instructions.
+        config.setCipherFactories(onlyStrong(config.getCipherFactories()).stream()
+                .sorted(Comparator.comparing(cipher -> !cipher.getName().contains("-gcm")))
+                .toList());
         config.setMACFactories(onlyStrong(config.getMACFactories()));
         config.setKeyAlgorithms(onlyStrong(config.getKeyAlgorithms()));
         config.setVersion("skep");

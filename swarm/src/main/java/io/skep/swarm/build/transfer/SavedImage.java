@@ -170,7 +170,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
     }
 
     /**
-     * Returns a compressed archive that omits the first layers. It describes the image twice. The classic store reads
+     * Returns a gzip archive that omits the first layers. It describes the image twice. The classic store reads
      * {@code manifest.json}, and does not open the file of a layer that it has. The containerd store reads the OCI
      * layout, whose manifest may refer to blobs that the store already holds.
      */
@@ -183,7 +183,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
             }
         }
         return out -> {
-            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new FastGzip(out))) {
+            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(FastGzip.overLink(out, System::nanoTime))) {
                 tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
                 String manifest = ociManifest();
                 add(tar, "oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}");
