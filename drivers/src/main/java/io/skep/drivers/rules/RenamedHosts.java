@@ -11,8 +11,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.facts.TopologyFacts.SwarmNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +25,9 @@ import java.util.Optional;
  * rules that order nodes.
  */
 public final class RenamedHosts implements OrderRule {
+    private record NodeOutputs(Optional<String> nodeId) {}
+
+    private static final SpecReader<NodeOutputs> NODE = SpecReader.of(NodeOutputs.class);
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
@@ -85,7 +88,7 @@ public final class RenamedHosts implements OrderRule {
 
     private static Optional<String> nodeId(PlanContext context, Address host) {
         return context.observed(host.node()) instanceof Observed.Present present
-                ? SwarmNode.of(present.outputs()).nodeId().filter(id -> !id.isEmpty())
+                ? NODE.read(present.outputs()).nodeId().filter(id -> !id.isEmpty())
                 : Optional.empty();
     }
 }

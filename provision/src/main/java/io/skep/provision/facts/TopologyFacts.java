@@ -36,8 +36,7 @@ public final class TopologyFacts {
             Optional<String> advertiseAddr,
             @Named("advertise_addr") Value rawAdvertiseAddr,
             Optional<String> listenAddr,
-            Optional<String> dataPathAddr,
-            Optional<String> nodeId) {
+            Optional<String> dataPathAddr) {
         private static final SpecReader<SwarmNode> READER = SpecReader.of(SwarmNode.class);
 
         public static SwarmNode of(Entries values) {
