@@ -1,7 +1,6 @@
 package io.skep.provision.ssh;
 
 import io.skep.provision.ssh.transport.SshLink;
-import io.skep.swarm.compose.yaml.YamlNode.Entry;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
