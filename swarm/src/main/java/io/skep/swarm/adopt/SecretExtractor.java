@@ -39,6 +39,10 @@ public final class SecretExtractor {
     private static final Pattern CONTENT = Pattern.compile("(?i)://[^/\\s:@]*:[^/\\s@]+@|PRIVATE KEY-----|(" + WORD
             + ")\\w*(?<!_file)\"?\\s*[=:]\\s*\"?[^\\s\"/$]|requirepass\\s+[^\\s$]"
             + "|://[\\w-]{20,}@|\"auth\"\\s*:\\s*\"[^\"$]|(?-i:(Basic|Bearer) (?![a-z]+\\b))[\\w+/.-]{8,}");
+
+    /** The name of a decoded text. It is a telling one, because what is encoded along with a secret is often another. */
+    private static final String ENCODED = "encoded_secret";
+
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{11,}={0,2}");
     private static final Pattern HARMLESS =
             Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
@@ -73,6 +77,7 @@ public final class SecretExtractor {
     /** Returns the objects without their secrets. A secret that appears under a telling name is also replaced where it does not. */
     public List<AdoptedResource> extract(List<AdoptedResource> objects) {
         objects.forEach(this::extract);
+        replaced.clear();
         return objects.stream().map(this::extract).toList();
     }
 
@@ -131,11 +136,7 @@ public final class SecretExtractor {
      * a template, as for a URL, or a variable with placeholders if it may hold another secret.
      */
     private String expressionFor(String owner, String name, String text) {
-        decodedParts(text).forEach((encoded, decoded) -> {
-            if (holdsReference(decoded)) {
-                references.put(encoded, "base64encode(" + expressionFor(owner, "encoded", decoded) + ")");
-            }
-        });
+        addEncodedReferences(owner, text);
         if (references.containsKey(text)) {
             return references.get(text);
         } else if (!holdsReference(text)) {
@@ -144,8 +145,10 @@ public final class SecretExtractor {
         Pattern known =
                 Pattern.compile(references.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
         List<String> parts = List.of(known.splitWithDelimiters(text, -1));
-        String rest = known.matcher(text).replaceAll("\\$").replace(":$@", "@");
-        if (!isSecret(rest.matches("\\w+://\\S*|(Basic|Bearer) \\$") ? "" : name, rest)) {
+        List<String> found =
+                parts.stream().filter(references::containsKey).distinct().toList();
+        if (!isPartOfAnotherSecret(text, found)
+                && !isRestSecret(name, known.matcher(text).replaceAll("\\$"))) {
             return parts.stream()
                     .map(part -> references.containsKey(part)
                             ? "${" + references.get(part) + "}"
@@ -153,8 +156,6 @@ public final class SecretExtractor {
                             : ValuePrinter.quote(part).replaceAll("^\"|\"$", "").replaceFirst("\\$+$", "\\${\"$0\"}"))
                     .collect(Collectors.joining("", "\"", "\""));
         }
-        List<String> found =
-                parts.stream().filter(references::containsKey).distinct().toList();
         String expression = variableFor(
                 owner,
                 name,
@@ -165,7 +166,34 @@ public final class SecretExtractor {
             expression = "replace(%s, \"%s\", %s)"
                     .formatted(expression, placeholder(index), references.get(found.get(index)));
         }
+        expressions.put(text, expression);
         return expression;
+    }
+
+    /** Makes a reference of each run of Base64 that holds one, at any depth. */
+    private void addEncodedReferences(String owner, String text) {
+        decodedParts(text).forEach((encoded, decoded) -> {
+            addEncodedReferences(owner, decoded);
+            if (holdsReference(decoded)) {
+                references.put(encoded, "base64encode(" + expressionFor(owner, ENCODED, decoded) + ")");
+            }
+        });
+    }
+
+    /** Returns whether a text holds a secret that is more than the references that were found in it. */
+    private boolean isPartOfAnotherSecret(String text, List<String> found) {
+        return (isKnownSecret.test(text) && found.stream().noneMatch(isKnownSecret))
+                || expressions.keySet().stream()
+                        .anyMatch(other ->
+                                !references.containsKey(other) && holdsReference(other) && text.contains(other));
+    }
+
+    /** Returns whether a text with {@code $} for each reference may hold a secret. A reference as the password explains the name. */
+    private boolean isRestSecret(String name, String rest) {
+        boolean isExplained = rest.matches("\\w+://[^/\\s]*:\\$@\\S*|(Basic|Bearer) \\$")
+                || (name.equals(ENCODED) && rest.matches("[\\w.@-]*:\\$"));
+        // A reference that only starts a password does not stand for it.
+        return isSecret(isExplained ? "" : name, rest.replace(":$@", "@").replaceAll("\\$(?=[\\w.-])", "x"));
     }
 
     private static String placeholder(int index) {

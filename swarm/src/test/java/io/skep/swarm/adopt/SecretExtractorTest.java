@@ -19,7 +19,7 @@ class SecretExtractorTest {
 
     private final SecretExtractor extractor = new SecretExtractor(
             Map.of("amber7walnut", "random_password.db.result", "p@ss/w*rd~", "random_password.mq.result"),
-            _ -> false,
+            text -> text.contains("amber7walnut.hunter2"),
             "web_token"::equals);
 
     private String written(Map<String, Value> body) {
@@ -44,6 +44,11 @@ class SecretExtractorTest {
             BROKER           | mq://a:p%40ss%2Fw%2Ard~@mq | "mq://a:${urlencode(random_password.mq.result)}@mq"
             CONF             | requirepass amber7walnut   | "requirepass ${random_password.db.result}"
             HEADER           | Basic YTphbWJlcjd3YWxudXQ= | "Basic ${base64encode("a:${random_password.db.result}")}"
+            LOGIN | Basic YW1iZXI3d2FsbnV0Omh1bnRlcjI= | "Basic ${base64encode(replace(var.web_encoded_secret, "<generated secret 1>", random_password.db.result))}"
+            TWICE | WVcxaVpYSTNkMkZzYm5WMA== | base64encode(base64encode(random_password.db.result))
+            HOOK_SECRET | https://amber7walnut/hunter2 | replace(var.web_hook_secret,
+            LONGER   | a password=amber7walnut-hunter2    | replace(var.web_longer,
+            KNOWN            | amber7walnut.hunter2       | replace(var.web_known,
             OTHER            | Basic YW5uOmh1bnRlcjI=     | var.web_other
             BLOB             | cGFzc3dvcmQ9aHVudGVyMg==   | var.web_blob
             SENTRY | https://0123456789abcdef0123@h/1     | var.web_sentry
@@ -64,6 +69,15 @@ class SecretExtractorTest {
 
         assertThat(extractor.variables())
                 .isEqualTo(Map.of("web_both", "a=<generated secret 1> token=abc b=<generated secret 1>"));
+    }
+
+    @Test
+    void a_secret_beside_a_generated_one_is_hidden_under_any_name() {
+        String keys = "amber7walnut,OLDKEY123456";
+
+        assertThat(written(Map.of("env", Values.textEntries(Map.of("A", keys, "B", "x " + keys, "SECRET_KEYS", keys)))))
+                .doesNotContain("OLDKEY");
+        assertThat(extractor.replaced()).noneMatch(line -> line.contains("template"));
     }
 
     @Test
