@@ -70,13 +70,18 @@ class CaddyModuleTest {
 
         fleet.edit("trusted_proxies static private_ranges", "protocols h1");
         assertThat(appliedCaddyfile()).contains("servers :443 { protocols h1 }");
+
+        fleet.edit("{\\nprotocols h1", "{ # behind HAProxy");
+        assertThat(appliedCaddyfile()).contains("# behind HAProxy protocols h1 h2 }");
     }
 
     @Test
     void a_wildcard_needs_its_own_way_to_a_certificate() throws IOException {
         assertRefused("app.example.org", "*.example.org", "A wildcard site gets no certificate");
 
-        fleet.edit("app.example.org", "http://*.example.org");
+        fleet.edit("app.example.org", "*.app.localhost");
+        fleet.runSuccessfully("validate");
+        fleet.edit("*.app.localhost", "http://*.example.org");
         fleet.runSuccessfully("validate");
         fleet.edit("http://", "");
         fleet.edit("8080", "8080, directives = \"tls internal\"");

@@ -13,7 +13,7 @@ locals {
   options = (
     can(regex("(?m)^\\s*protocols\\s", var.options))
     ? var.options
-    : replace(var.options, "/(?m)^[ \\t]*servers\\s.*\\{[ \\t]*$/", "$0\n\t\tprotocols h1 h2")
+    : replace(var.options, "/(?m)^[ \\t]*servers\\s.*\\{[ \\t]*(#.*)?$/", "$0\n\t\tprotocols h1 h2")
   )
 
   # From 2.7, Caddy keeps its certificates in memory through a reload, whichever ACME server issued them. No browser

@@ -24,10 +24,14 @@ variable "sites" {
     error_message = "A site's port must be a whole number from 1 to 65535."
   }
 
-  # From 2.10, the names that a wildcard covers get no certificate of their own either.
+  # From 2.10, the names that a wildcard covers get no certificate of their own either. Caddy signs internal names itself.
   validation {
     condition = can(regex("(?m)^\\s*(acme_dns|cert_issuer|local_certs)\\b", var.options)) || alltrue([
-      for domain, site in var.sites : !startswith(domain, "*.") || can(regex("(?m)^\\s*(tls|import)\\s", site.directives))
+      for domain, site in var.sites : (
+        !startswith(domain, "*.")
+        || can(regex("\\.(localhost|local|internal|home\\.arpa)$", domain))
+        || can(regex("(?m)^\\s*(tls|import)\\s", site.directives))
+      )
     ])
     error_message = "A wildcard site gets no certificate without the DNS challenge. List its domains one by one, or give it a tls line in directives, with your own certificate or the DNS provider of your image."
   }
