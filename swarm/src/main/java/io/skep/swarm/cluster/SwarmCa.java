@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -43,12 +44,18 @@ final class SwarmCa {
         }
         List<Entries> externalCas = spec.rawExternalCa();
         if (!externalCas.isEmpty()) {
+            JsonNode old = document.at("/CAConfig/ExternalCAs");
             var list = document.withObjectProperty("CAConfig").putArray("ExternalCAs");
-            externalCas.forEach(externalCa -> new DocumentWriter(externalCa, list.addObject())
-                    .text("protocol", "Protocol")
-                    .text("url", "URL")
-                    .map("options", "Options")
-                    .text("ca_certificate", "CACert"));
+            for (Entries externalCa : externalCas) {
+                ObjectNode element = DocumentWriter.copyOfElement(
+                        old, each -> Values.text(each.path("URL").asString("")).equals(externalCa.get("url")));
+                list.add(element.remove(List.of("Protocol", "URL", "Options", "CACert")));
+                new DocumentWriter(externalCa, element)
+                        .text("protocol", "Protocol")
+                        .text("url", "URL")
+                        .map("options", "Options")
+                        .text("ca_certificate", "CACert");
+            }
         }
     }
 

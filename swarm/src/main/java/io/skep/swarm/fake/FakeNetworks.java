@@ -56,6 +56,7 @@ final class FakeNetworks {
         if (!ipam.has("Driver")) {
             ipam.put("Driver", "default");
         }
+        ipam.path("Config").forEach(pool -> respell((ObjectNode) pool));
         if (!network.has("Driver")) {
             network.put("Driver", "overlay");
         }
@@ -65,6 +66,15 @@ final class FakeNetworks {
         }
         String id = store.add(KIND, prefix, network);
         return FakeResponse.created(EngineJson.object().put("ID", id).put("Id", id));
+    }
+
+    /** Docker Engine 29 shortens each address, and clears the host bits of a range. */
+    private static void respell(ObjectNode pool) {
+        for (String field : List.of("Subnet", "IPRange")) {
+            Cidr.parse(pool.path(field).asString("")).ifPresent(block -> pool.put(field, block.toCompressedString()));
+        }
+        Cidr.parseAddress(pool.path("Gateway").asString(""))
+                .ifPresent(gateway -> pool.put("Gateway", gateway.address(BigInteger.ZERO)));
     }
 
     private boolean allocate(ObjectNode network, ObjectNode ipam) {

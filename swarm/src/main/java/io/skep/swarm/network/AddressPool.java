@@ -77,6 +77,30 @@ record AddressPool(
         }
     }
 
+    /**
+     * Returns a network with each address spelled as in a spec, if that means the same. Docker Engine 29 shortens IPv6
+     * addresses and clears the host bits of a range, also in networks that are older than itself.
+     */
+    static JsonNode spelledAs(Entries spec, JsonNode network) {
+        JsonNode copy = network.deepCopy();
+        for (JsonNode document : copy.at("/IPAM/Config")) {
+            for (AddressPool pool : of(spec)) {
+                pool.subnet.ifPresent(text -> respell(document, "Subnet", text));
+                pool.gateway.ifPresent(text -> respell(document, "Gateway", text));
+                pool.ipRange.ifPresent(text -> respell(document, "IPRange", text));
+                pool.auxAddresses.forEach((name, text) -> respell(document.path("AuxiliaryAddresses"), name, text));
+            }
+        }
+        return copy;
+    }
+
+    private static void respell(JsonNode document, String field, String text) {
+        Optional<Cidr> observed = Cidr.parseBlockOrAddress(document.path(field).asString(""));
+        if (observed.isPresent() && observed.equals(Cidr.parseBlockOrAddress(text))) {
+            ((ObjectNode) document).put(field, text);
+        }
+    }
+
     /** Returns the observed IPAM settings of a network: a single pool as attributes, several as blocks. */
     static ObservedValues readIpam(JsonNode network) {
         JsonNode ipam = network.path("IPAM");

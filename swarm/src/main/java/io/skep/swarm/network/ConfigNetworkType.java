@@ -99,7 +99,9 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     return new Observed.Foreign(
                             "network " + name + " exists on " + host.label() + ", but " + foreignReason.get());
                 }
-                Optional<Entries> hostSettings = network.map(SwarmNetwork::json).map(NetworkDocument::configValues);
+                Optional<Entries> hostSettings = network.map(
+                                found -> AddressPool.spelledAs(target.desired().orElse(target.spec()), found.json()))
+                        .map(NetworkDocument::configValues);
                 settings = settings.or(() -> hostSettings);
                 if (hostSettings.isPresent() && hostSettings.equals(settings)) {
                     matchingHosts.add(host);
@@ -209,8 +211,9 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                                 + name + "`",
                         false);
             }
-            boolean upToDate = existing.filter(network ->
-                            NetworkDocument.configValues(network.json()).equals(NetworkDocument.configValues(request)))
+            boolean upToDate = existing.filter(
+                            network -> NetworkDocument.configValues(AddressPool.spelledAs(desired, network.json()))
+                                    .equals(NetworkDocument.configValues(request)))
                     .isPresent();
             if (!upToDate) {
                 if (existing.isPresent()) {

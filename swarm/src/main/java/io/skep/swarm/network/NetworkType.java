@@ -99,7 +99,8 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
 
     @Override
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmNetwork network) {
-        return NetworkDocument.observedValues(network.json());
+        return NetworkDocument.observedValues(
+                AddressPool.spelledAs(target.desired().orElse(target.spec()), network.json()));
     }
 
     @Override

@@ -68,7 +68,7 @@ public record UpdateService(
                 (current, spec) -> {
                     scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
                     Entries fields = IgnoredFields.withKeptVariables(options.spec(), TaskTemplate.of(spec));
-                    RemovedFields.removeFrom(spec, removed);
+                    RemovedFields.removeFrom(spec, removed, fields);
                     ServiceDocument.patch(spec, address, fields, references, context.ownership());
                     ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
                     return forceIfStuck(new SwarmService(current), spec, blocked);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests that every mutable swarm setting can be set, changed and removed, with no difference remaining after each step.
@@ -100,6 +101,19 @@ class SwarmSettingsLifecycleTest {
                         "\"1\"",
                         "\"2\"",
                         ""));
+    }
+
+    @Test
+    void an_external_ca_keeps_unknown_fields_and_loses_deleted_ones() {
+        ObjectNode document = EngineJson.object();
+        ObjectNode existing = document.withArray("/CAConfig/ExternalCAs").addObject();
+        existing.put("URL", "https://a").put("Future", 1).put("CACert", "old");
+
+        SwarmCa.write(
+                document, SwarmSpec.of(Entries.NONE.with("external_ca", new Items(List.of(externalCa("https://a"))))));
+
+        assertThat(document.at("/CAConfig/ExternalCAs/0").propertyNames())
+                .containsExactlyInAnyOrder("Protocol", "URL", "Future");
     }
 
     @ParameterizedTest

@@ -26,6 +26,19 @@ record FieldTable(List<MappedField> rows) {
         return new FieldTable(Stream.concat(rows.stream(), other.rows.stream()).toList());
     }
 
+    /** Returns the fields inside the object at a JSON pointer that a spec leaves unset or at their defaults. */
+    FieldTable unsetWithin(String pointer, Entries spec) {
+        return new FieldTable(rows.stream()
+                .filter(field -> field.pointer().startsWith(pointer + "/"))
+                .filter(field -> {
+                    Value value =
+                            blockAt(spec, field.block()).get(field.attribute().name());
+                    return value instanceof Value.Nothing
+                            || value.equals(field.attribute().defaultValue());
+                })
+                .toList());
+    }
+
     /** Returns the attributes of a block. */
     List<Attribute> attributesOf(String block) {
         return rows.stream()

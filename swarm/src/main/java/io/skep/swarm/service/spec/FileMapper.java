@@ -178,8 +178,9 @@ final class FileMapper {
             }
         }
         if (desired.isPresent()) {
-            ObjectNode reference = references.addObject();
-            reference.putObject(RUNTIME);
+            ObjectNode reference = DocumentWriter.copyOfElement(container.path("Configs"), FileMapper::isRuntimeTarget);
+            references.add(reference);
+            reference.withObjectProperty(RUNTIME);
             reference.put("ConfigID", configId);
             reference.put("ConfigName", desired.get().name().orElse(""));
         }

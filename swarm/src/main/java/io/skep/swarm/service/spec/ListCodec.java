@@ -7,6 +7,7 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +36,7 @@ enum ListCodec implements FieldCodec {
     public void write(Entries block, String name, ObjectNode document, String field) {
         ArrayNode list = EngineJson.array();
         List<String> items = Values.textsOf(block, name);
+        JsonNode old = document.path(field);
         switch (this) {
             case HOSTS ->
                 sorted(items).forEach(item -> {
@@ -43,26 +45,45 @@ enum ListCodec implements FieldCodec {
                 });
             case ULIMITS ->
                 Values.textMapOf(block, name)
-                        .forEach((limit, amounts) -> list.addObject()
+                        .forEach((limit, amounts) -> add(list, old, Map.of("/Name", limit))
                                 .put("Name", limit)
                                 .put("Soft", Long.parseLong(splitPair(amounts, ":")[0]))
                                 .put("Hard", Long.parseLong(splitPair(amounts, ":")[1])));
             case GENERIC ->
                 Values.textMapOf(block, name)
-                        .forEach((kind, amount) -> list.addObject()
-                                .putObject("DiscreteResourceSpec")
+                        .forEach((kind, amount) -> add(list, old, Map.of("/DiscreteResourceSpec/Kind", kind))
+                                .withObjectProperty("DiscreteResourceSpec")
                                 .put("Kind", kind)
                                 .put("Value", Long.parseLong(amount)));
             case OPTIONS -> items.forEach(item -> list.addArray().add(item));
             case SPREADS ->
-                items.forEach(item -> list.addObject().putObject("Spread").put("SpreadDescriptor", item));
+                items.forEach(item -> add(list, old, Map.of("/Spread/SpreadDescriptor", item))
+                        .withObjectProperty("Spread")
+                        .put("SpreadDescriptor", item));
             case PLATFORMS ->
                 sorted(items)
-                        .forEach(item -> list.addObject()
+                        .forEach(item -> add(
+                                        list,
+                                        old,
+                                        Map.of(
+                                                "/OS",
+                                                splitPair(item, "/")[0],
+                                                "/Architecture",
+                                                splitPair(item, "/")[1]))
                                 .put("Architecture", splitPair(item, "/")[1])
                                 .put("OS", splitPair(item, "/")[0]));
         }
         DocumentWriter.putArray(document, field, list);
+    }
+
+    /** Adds an element that starts from the old one with these values, by their pointers. */
+    private static ObjectNode add(ArrayNode list, JsonNode old, Map<String, String> key) {
+        ObjectNode element = DocumentWriter.copyOfElement(
+                old,
+                each -> key.entrySet().stream()
+                        .allMatch(part -> each.at(part.getKey()).asString("").equals(part.getValue())));
+        list.add(element);
+        return element;
     }
 
     @Override

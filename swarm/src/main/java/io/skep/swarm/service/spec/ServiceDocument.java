@@ -73,6 +73,11 @@ public final class ServiceDocument {
         NetworkMapper.write(task, spec, references.networks(), references.deposedNetworks());
         writeMode(current.withObjectProperty("Mode"), spec);
         ServiceSchema.FIELDS.write(current, spec);
+        if (task.at("/Resources/Limits/MemoryBytes").asLong(0) == 0
+                && task.path("Resources") instanceof ObjectNode resources) {
+            // The engine refuses a swap limit without a memory limit.
+            resources.remove("SwapBytes");
+        }
         ForcedUpdates.write(current, spec);
         writeRollout(current, spec, "update", "UpdateConfig");
         writeRollout(current, spec, "rollback", "RollbackConfig");

@@ -167,8 +167,8 @@ public final class ServiceSchema {
             List.of("replicas", "max_concurrent", "labels", "schedule", "time_zone");
 
     /**
-     * The JSON pointers of the objects that nested blocks map to. If any attribute of a block is deleted, the whole
-     * object is removed, and the attributes that remain in the spec are written again.
+     * The JSON pointers of the objects that nested blocks map to. If any attribute of a block is deleted, {@link
+     * RemovedFields} clears its fields, and the attributes that remain in the spec are written again.
      */
     private static final Map<String, String> BLOCK_POINTERS = Map.ofEntries(
             Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),

@@ -263,14 +263,30 @@ class ServiceDocumentTest {
                 removal("health.interval"),
                 removal("labels[\"tier\"]"),
                 removal("wait")));
-        RemovedFields.removeFrom(current, removed);
         Entries health = Entries.NONE.with("command", Values.texts(List.of("redis-cli", "ping")));
-        String after = EngineJson.write(patch(
-                current,
-                REDIS_SPEC.with("update", Value.NOTHING).with("health", health).with("labels", Entries.NONE)));
+        Entries spec =
+                REDIS_SPEC.with("update", Value.NOTHING).with("health", health).with("labels", Entries.NONE);
+        RemovedFields.removeFrom(current, removed, spec);
+        String after = EngineJson.write(patch(current, spec));
         assertThat(after)
                 .doesNotContain("\"User\"", "UpdateConfig", "Interval", "tier")
                 .contains("\"Healthcheck\":{\"Test\":[\"CMD\",\"redis-cli\",\"ping\"]}", "RestartPolicy");
+    }
+
+    @Test
+    void every_field_that_a_block_writes_is_removed_although_the_block_stays() {
+        ObjectNode current = patch(EngineJson.object(), REDIS_SPEC);
+        List<String> blocks = List.of("health", "restart", "log", "update", "rollback");
+
+        RemovedFields.removeFrom(
+                current,
+                RemovedFields.of(
+                        blocks.stream().map(ServiceDocumentTest::removal).toList()),
+                REDIS_SPEC);
+
+        assertThat(blocks)
+                .allMatch(block ->
+                        current.at(ServiceSchema.pointerOf(block).orElseThrow()).isEmpty());
     }
 
     private static Difference removal(String path) {
