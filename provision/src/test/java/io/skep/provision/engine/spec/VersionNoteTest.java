@@ -69,4 +69,12 @@ class VersionNoteTest {
             assertThat(warning.subject()).isPresent();
         });
     }
+
+    @Test
+    void a_fault_of_25_ends_with_the_release_that_has_its_fix() {
+        assertThat(VersionNote.Topic.BROKEN.covers("25.0.3")).isTrue();
+        assertThat(VersionNote.Topic.BROKEN.covers("25.0.4")).isFalse();
+        assertThat(VersionNote.Topic.ROUTING_MESH.covers("25.0.14")).isTrue();
+        assertThat(VersionNote.Topic.ROUTING_MESH.covers("25.0.15")).isFalse();
+    }
 }
