@@ -179,7 +179,7 @@ class CurrentEngineImagesTest {
 
         assertThat(apply()).contains("its files are read from a container on boss");
 
-        String image = onBoss("docker ps --format '{{.Image}}'").getFirst();
+        String image = onBoss("docker service ls --format '{{.Image}}'").getFirst();
         assertThat(example.lab().exec("hand", "docker", "image", "inspect", "--format={{.Config.Cmd}}", image))
                 .containsExactly("[sleep 100000]");
         assertThat(example.lab()
