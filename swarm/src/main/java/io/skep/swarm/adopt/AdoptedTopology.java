@@ -4,6 +4,7 @@ import io.skep.plans.files.GeneratedFiles;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -14,13 +15,15 @@ import java.util.stream.Collectors;
  *
  * @param variables the names of the sensitive variables that the objects use
  * @param hostIds the import IDs, by address, of hosts and engines that are not in a state yet and are imported as well
+ * @param names the expression for the name of each object that a provider's resource manages
  */
-public record AdoptedTopology(LiveSwarm live, Set<String> variables, SortedMap<Address, String> hostIds) {
+public record AdoptedTopology(
+        LiveSwarm live, Set<String> variables, SortedMap<Address, String> hostIds, Map<Address, String> names) {
 
     /** Returns the formatted contents of the file. */
     public String render() {
         HclBlockWriter writer = new HclBlockWriter(
-                live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
+                live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()), names);
         StringBuilder text = new StringBuilder(
                 live.swarm().map(swarm -> writer.block(swarm, false)).orElse(""));
         variables.forEach(name -> text.append("\nvariable \"" + name + "\" {\ntype = string\nsensitive = true\n}\n"));

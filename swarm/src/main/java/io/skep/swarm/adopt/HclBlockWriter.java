@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.document.AdoptedResource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,11 +22,16 @@ import java.util.stream.Collectors;
  * Writes adopted resources as unformatted HCL blocks, with attributes in schema order. Has no side effects.
  *
  * @param declared the resources declared in the topology; a reference to any other resource is written as a quoted name
+ * @param names the expression for the name of each object that a provider's resource manages
  */
-public record HclBlockWriter(Set<Address> declared) {
+public record HclBlockWriter(Set<Address> declared, Map<Address, String> names) {
 
     public HclBlockWriter {
         declared = Set.copyOf(declared);
+    }
+
+    public HclBlockWriter(Set<Address> declared) {
+        this(declared, Map.of());
     }
 
     /** Returns a value that is written as this expression. */
@@ -78,7 +84,9 @@ public record HclBlockWriter(Set<Address> declared) {
             return expression.source().expression();
         } else if (type instanceof Type.Reference(String kind) && value instanceof Text(String name)) {
             boolean isReference = declared.contains(Address.of(kind, name)) && ValuePrinter.isIdentifier(name);
-            return isReference ? kind + "." + name : ValuePrinter.quote(name);
+            return isReference
+                    ? kind + "." + name
+                    : names.getOrDefault(Address.of(kind, name), ValuePrinter.quote(name));
         } else if (value instanceof Items(List<Value> items)) {
             Type element = type instanceof Type.ListOf list ? list.element() : type;
             return items.stream().map(item -> renderValue(element, item)).collect(Collectors.joining(", ", "[", "]"));

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -162,7 +163,14 @@ public final class LiveSwarmReader {
     private Map<String, Entries> readContents(EngineReader engine, ContentKind kind, List<AdoptedResource> objects)
             throws RemoteException, InterruptedException {
         Map<String, Entries> outputsByName = new TreeMap<>();
-        for (SwarmContent content : SwarmContent.list(engine, kind)) {
+        Map<Boolean, List<SwarmContent>> byAdoptable = SwarmContent.list(engine, kind).stream()
+                .collect(Collectors.partitioningBy(content -> OwnerLabels.hasNoOwner(content.labels())));
+        // A service finds an object that has no block by its exact name.
+        for (SwarmContent content : byAdoptable.getOrDefault(false, List.of())) {
+            checkAdoptable(kind.keyword(), content.name(), content.labels());
+            outputsByName.put(content.name(), content.outputs());
+        }
+        for (SwarmContent content : byAdoptable.getOrDefault(true, List.of())) {
             String blockName = uniqueBlockName(content.name(), outputsByName);
             outputsByName.put(blockName, content.outputs());
             if (checkAdoptable(kind.keyword(), blockName, content.labels())) {

@@ -8,6 +8,7 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -115,7 +117,12 @@ public record PlannedNode(
         String name = context.spec(address.host())
                 .flatMap(host -> HostOutputs.of(host).name())
                 .orElse(address.label());
-        node.putObject("Description").put("Hostname", name);
+        // skep names only the machines that its own drivers create.
+        boolean isNamed = context.spec(address.host())
+                .flatMap(host -> Values.textOf(host, "driver"))
+                .filter(Set.of("generic", "provider")::contains)
+                .isEmpty();
+        node.putObject("Description").put("Hostname", isNamed ? name : null);
         valuesBefore(context, address.engine())
                 .ifPresent(
                         engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));

@@ -10,6 +10,7 @@ import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Distinguishes secrets from configs. The size limits are SwarmKit's: 500 KiB for a secret and 1000 KiB for a config.
@@ -77,7 +78,9 @@ public enum ContentKind {
         if (ObjectOutputs.storedId(context, address).isPresent()) {
             return context.outputs(address);
         }
-        return SwarmContent.named(manager, this, ObjectNames.dockerName(address))
+        Optional<SwarmContent> external = SwarmContent.named(manager, this, ObjectNames.dockerName(address));
+        // A name such as config.json looks like an address.
+        return (external.isPresent() ? external : SwarmContent.named(manager, this, reference))
                 .map(SwarmContent::outputs)
                 .orElseThrow(() -> new RemoteException("The swarm has no " + keyword + " for " + address, false));
     }

@@ -107,10 +107,21 @@ public record SwarmFiles(
         });
         return new SwarmFiles(
                 live,
-                new AdoptedTopology(live, secrets.variables().keySet(), imports).render(),
+                new AdoptedTopology(live, secrets.variables().keySet(), imports, namesOf(found, owners)).render(),
                 new HostBlockEditor(live.hostBlocks()).edit(sources),
                 secrets.variables(),
                 secrets.replaced());
+    }
+
+    private static Map<Address, String> namesOf(LiveSwarm found, Map<String, Address> owners) {
+        Map<Address, String> names = new HashMap<>();
+        for (AdoptedResource object : found.objects()) {
+            Address owner = owners.get(asProviderObject(object));
+            if (owner != null) {
+                names.put(object.address(), owner + ".name");
+            }
+        }
+        return names;
     }
 
     private static String asProviderObject(AdoptedResource object) {

@@ -24,6 +24,15 @@ class SwarmOnProviderVmsTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_successors_hostname_is_not_assumed_to_be_its_hosts_name() throws IOException {
+        edit("replicas = 4", "constraints = [\"node.hostname==vm-7\"]");
+        assertThat(succeed("plan")).contains("Tasks will have no node");
+
+        edit("\"one\"", "\"two\"");
+        assertThat(succeed("plan")).doesNotContain("Tasks will have no node");
+    }
+
+    @Test
     void a_destroy_removes_the_docker_providers_objects_while_the_swarm_is_whole() throws IOException {
         edit("service \"web\"", """
                 resource "docker_config" "site" {

@@ -14,6 +14,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +24,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Takes over a swarm on a provider's VMs from a Terraform state, which skep writes for the purpose before it forgets them. */
 class TakenSwarmTest extends ProviderVmsFixture {
@@ -132,6 +137,42 @@ class TakenSwarmTest extends ProviderVmsFixture {
 
     private String read(String file) throws IOException {
         return Files.readString(directory.resolve(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nginx.conf", "config.json"})
+    void a_service_refers_to_a_config_that_the_docker_provider_manages(String name) throws Exception {
+        FakeSwarm swarm = world.swarms().iterator().next();
+        String id = swarm.makeByHand(
+                "configs", EngineJson.object().put("Name", name).put("Data", "eA=="));
+        ObjectNode service = EngineJson.object().put("Name", "side");
+        service.withObject("/Mode/Replicated").put("Replicas", 1);
+        service.withObject("/TaskTemplate/ContainerSpec")
+                .put("Image", "side:1")
+                .putArray("Configs")
+                .addObject()
+                .put("ConfigID", id)
+                .put("ConfigName", name)
+                .putObject("File")
+                .put("Name", "/site")
+                .put("UID", "0")
+                .put("GID", "0")
+                .put("Mode", 292);
+        swarm.makeByHand("services", service);
+        Files.writeString(
+                directory.resolve("main.tf"),
+                CONFIGURATION + "resource \"docker_config\" \"site\" {\nprovider = fake\nname = \"" + name + "\"\n}\n");
+        ObjectNode document = (ObjectNode) EngineJson.parse(state);
+        ObjectNode resource = (ObjectNode) document.path("resources").path(0).deepCopy();
+        resource.put("type", "docker_config").put("name", "site");
+        ((ObjectNode) resource.at("/instances/0/attributes")).put("name", name).putNull("note");
+        document.withArray("resources").add(resource);
+        Files.writeString(directory.resolve("terraform.tfstate"), document.toString());
+
+        adopt(0);
+
+        assertThat(read("adopted.hcl")).contains("docker_config.site.name");
+        assertOnlyImports();
     }
 
     @Test
