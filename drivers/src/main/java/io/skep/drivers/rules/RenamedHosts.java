@@ -37,7 +37,7 @@ public final class RenamedHosts implements OrderRule {
             if (!isReplaced(context, host)) {
                 nodeId(context, host).ifPresent(id -> byNode.put(id, host));
             }
-            context.spec(host).flatMap(DistinctHosts::location).ifPresent(location -> byLocation.put(location, host));
+            context.spec(host).flatMap(RenamedHosts::location).ifPresent(location -> byLocation.put(location, host));
         }
         List<Diagnostic> problems = new ArrayList<>();
         for (Address host : context.addresses(Kinds.HOST)) {
@@ -48,7 +48,7 @@ public final class RenamedHosts implements OrderRule {
                             .isEmpty()) {
                 nodeId(context, host)
                         .map(byNode::get)
-                        .or(() -> DistinctHosts.location(values).map(byLocation::get))
+                        .or(() -> location(values).map(byLocation::get))
                         .filter(successor -> !successor.equals(host) && !follows(graph, successor, host))
                         .ifPresent(successor -> problems.add(problem(context, host, values, successor)));
             }
@@ -80,6 +80,10 @@ public final class RenamedHosts implements OrderRule {
         List<Node> joining = graph.steps(successor.node());
         List<Node> leaving = graph.steps(host.node());
         return !joining.isEmpty() && !leaving.isEmpty() && graph.comesAfter(joining.getFirst(), leaving.getLast());
+    }
+
+    private static Optional<String> location(Entries spec) {
+        return BackingVm.of(spec).map(vm -> vm.resource().toString()).or(() -> DistinctHosts.location(spec));
     }
 
     private static boolean isReplaced(PlanContext context, Address host) {

@@ -24,6 +24,29 @@ class SwarmOnProviderVmsTest extends ProviderVmsFixture {
     }
 
     @Test
+    void a_vm_that_moves_to_another_key_needs_its_host_moved_too() throws IOException {
+        String moved = "moved {\nfrom = %1$s.all[\"echo\"]\nto = %1$s.all[\"delta2\"]\n}\nservice \"web\"";
+        edit("\"echo\"])", "\"delta2\"])");
+        edit("name     = each.key", "name     = replace(each.key, \"delta2\", \"echo\")");
+        edit("each.key == \"echo\"", "each.key == \"delta2\"");
+        edit("service \"web\"", moved.formatted("fake_vm"));
+        assertThat(refusal()).contains("would remove the node of both from the swarm", "keep name = \"echo\"");
+
+        edit("service \"web\"", moved.formatted("host"));
+        edit("engine {}", "name = each.value.name\nengine {}");
+        assertThat(apply()).contains("0 to add, 0 to change, 0 to destroy");
+    }
+
+    @Test
+    void hosts_cannot_swap_their_running_vms() throws IOException {
+        edit(
+                "for_each = fake_vm.all",
+                "for_each = merge(fake_vm.all, { delta = fake_vm.all.echo, echo = fake_vm.all.delta })");
+
+        assertThat(refusal()).contains("would remove the node of both from the swarm");
+    }
+
+    @Test
     void a_successors_hostname_is_not_assumed_to_be_its_hosts_name() throws IOException {
         edit("replicas = 4", "constraints = [\"node.hostname==vm-7\"]");
         assertThat(succeed("plan")).contains("Tasks will have no node");
