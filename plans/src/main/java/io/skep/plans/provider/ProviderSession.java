@@ -55,9 +55,11 @@ record ProviderSession(Address provider, String writer, TypeSchema type, Provide
         ProviderSpec spec = ProviderSpec.of(providerSpec);
         if (!spec.isKnown()) {
             throw new RemoteException(
-                    "the configuration of " + provider + " depends on " + OpaqueValues.describeUnknown(spec.settings())
-                            + ", which is not known yet",
-                    false);
+                            "the configuration of " + provider + " depends on "
+                                    + OpaqueValues.describeUnknown(spec.settings()) + ", which is not known yet",
+                            false)
+                    .advising(NextStep.manual(
+                            "Apply what it depends on first, with -target. For a manager's host, target its node."));
         }
         ProviderSchema schema = spec.schema(providers);
         try {

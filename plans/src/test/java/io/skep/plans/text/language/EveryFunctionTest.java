@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,19 @@ class EveryFunctionTest {
         // environment and program have their own tests and reject sensitive arguments.
         assertThat(Stream.concat(sampleCalls().stream().map(FunctionCall::name), Stream.of("environment", "program")))
                 .containsExactlyInAnyOrderElementsOf(new Evaluator(FUNCTIONS).functionNames());
+    }
+
+    @Test
+    void the_time_of_planning_is_the_same_in_each_round() {
+        AtomicLong seconds = new AtomicLong();
+        Functions functions =
+                Functions.in(Corpus.dataDirectory(), () -> Instant.ofEpochSecond(seconds.getAndIncrement()));
+
+        assertThat(Stream.generate(() -> new Evaluator(functions.with(functions.providers())))
+                        .limit(2)
+                        .map(round -> round.evaluate(parse("plantimestamp()"), Scope.EMPTY, new Diagnostics())
+                                .orElseThrow()))
+                .containsOnly(Values.text("1970-01-01T00:00:00Z"));
     }
 
     @ParameterizedTest

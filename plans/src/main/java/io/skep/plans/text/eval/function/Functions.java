@@ -2,6 +2,7 @@ package io.skep.plans.text.eval.function;
 
 import io.skep.plans.hcl.syntax.Dialect;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,13 +51,15 @@ public final class Functions {
         return create(directory, InstantSource.system(), outside);
     }
 
-    /** Creates the built-in functions with the clock for {@code plantimestamp}, which is read at most once. */
+    /** Creates the built-in functions with the clock for {@code plantimestamp}, which is read once. */
     public static Functions in(Path directory, InstantSource clock) {
         return create(directory, clock, Outside.NONE);
     }
 
     private static Functions create(Path directory, InstantSource clock, Outside outside) {
         RootDirectory baseDirectory = new RootDirectory(directory, outside);
+        // Each round of a plan makes a copy, which must give the same time.
+        Instant planTime = clock.instant();
         return new Functions(
                 () -> List.of(
                         NumberFunctions.ALL,
@@ -71,7 +74,7 @@ public final class Functions {
                         EncodingFunctions.ALL,
                         HashFunctions.ALL,
                         NetworkFunctions.ALL,
-                        new TimeFunctions(clock).all(),
+                        new TimeFunctions(planTime).all(),
                         new FileFunctions(baseDirectory).all()),
                 new TerraformFunctions(baseDirectory),
                 outside,

@@ -8,7 +8,6 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -38,9 +37,8 @@ final class TimeFunctions {
 
     private final Instant planTime;
 
-    /** Reads the clock once, so that every call of {@code plantimestamp} returns the same time. */
-    TimeFunctions(InstantSource clock) {
-        this.planTime = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    TimeFunctions(Instant planTime) {
+        this.planTime = planTime.truncatedTo(ChronoUnit.SECONDS);
     }
 
     List<Function> all() {
