@@ -276,6 +276,8 @@ public final class FakeMember {
             }
             ObjectNode network = (ObjectNode) body.deepCopy();
             network.remove("CheckDuplicate");
+            // Docker Engine 29 reports only the pools that it has allocated.
+            network.withObjectProperty("IPAM").putNull("Config");
             network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
             byName.put(name, network);
             changeListener.run();

@@ -59,6 +59,11 @@ final class FakeServices {
                 && spec.at("/EndpointSpec/Ports").valueStream().anyMatch(port -> !isHostMode(port))) {
             return Optional.of("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
         }
+        for (JsonNode server : container.at("/DNSConfig/Nameservers")) {
+            if (Cidr.parseAddress(server.asString("").replaceFirst("%.*", "")).isEmpty()) {
+                return Optional.of("invalid JSON: ParseAddr(" + server + "): unable to parse IP");
+            }
+        }
         Set<String> targets = new HashSet<>();
         for (JsonNode mount : container.path("Mounts")) {
             if (!targets.add(mount.path("Target").asString(""))) {

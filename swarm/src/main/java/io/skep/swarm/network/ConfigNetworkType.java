@@ -99,9 +99,10 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     return new Observed.Foreign(
                             "network " + name + " exists on " + host.label() + ", but " + foreignReason.get());
                 }
-                Optional<Entries> hostSettings = network.map(
-                                found -> AddressPool.spelledAs(target.desired().orElse(target.spec()), found.json()))
-                        .map(NetworkDocument::configValues);
+                Optional<Entries> hostSettings = network.map(found -> ConfigNetworks.observedValues(
+                        found,
+                        target.stored().orElse(target.spec()),
+                        target.desired().orElse(target.spec())));
                 settings = settings.or(() -> hostSettings);
                 if (hostSettings.isPresent() && hostSettings.equals(settings)) {
                     matchingHosts.add(host);
@@ -211,9 +212,8 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                                 + name + "`",
                         false);
             }
-            boolean upToDate = existing.filter(
-                            network -> NetworkDocument.configValues(AddressPool.spelledAs(desired, network.json()))
-                                    .equals(NetworkDocument.configValues(request)))
+            boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network, desired, desired)
+                            .equals(NetworkDocument.configValues(request)))
                     .isPresent();
             if (!upToDate) {
                 if (existing.isPresent()) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,6 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
  * to them with {@code config_from}.
  */
 public final class ConfigNetworks {
+
+    /** Repeats the address pools, which Docker Engine 29 does not report for a config-only network. */
+    private static final String POOLS_LABEL = "io.skep.pools";
 
     private ConfigNetworks() {}
 
@@ -36,7 +40,29 @@ public final class ConfigNetworks {
         AddressPool.writeIpam(spec, document);
         new DocumentWriter(spec, document).map("options", "Options");
         OwnerLabels.write(document.withObjectProperty("Labels"), ownership, address, spec);
+        document.withObjectProperty("Labels").put(POOLS_LABEL, EngineJson.write(poolsOf(spec)));
         return document;
+    }
+
+    /**
+     * Converts a managed network to spec attributes, without {@code hosts}.
+     *
+     * @param created the spec whose pools it has, if neither the engine nor a label tells
+     */
+    static Entries observedValues(SwarmNetwork network, Entries created, Entries desired) {
+        ObjectNode json = (ObjectNode) network.json().deepCopy();
+        if (json.at("/IPAM/Config").isEmpty()) {
+            JsonNode label = network.labels().path(POOLS_LABEL);
+            json.withObjectProperty("IPAM")
+                    .set("Config", label.isString() ? EngineJson.parse(label.asString()) : poolsOf(created));
+        }
+        return NetworkDocument.configValues(AddressPool.spelledAs(desired, json));
+    }
+
+    private static JsonNode poolsOf(Entries spec) {
+        ObjectNode request = EngineJson.object();
+        AddressPool.writeIpam(spec, request);
+        return request.withArray("/IPAM/Config");
     }
 
     /**

@@ -2,6 +2,7 @@ package io.skep.swarm.service;
 
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.schedule.Cron;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
@@ -37,6 +38,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
         validator.checkSchedule();
         validator.checkImageAndConstraints();
         validator.checkHostPorts();
+        validator.checkNameServers();
     }
 
     private void checkMode() {
@@ -137,6 +139,21 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
                                                 block.range())
                                         .withHint(
                                                 "Give each port its own target, or publish the others through the routing mesh (mode \"ingress\")."));
+            }
+        });
+    }
+
+    private void checkNameServers() {
+        Outline.elements(Values.entriesOf(block.body(), "dns").get("servers")).forEach(server -> {
+            if (server instanceof Value.Text(String text)
+                    && Cidr.parseAddress(text.replaceFirst("%.*", "")).isEmpty()) {
+                block.diagnostics()
+                        .add(Diagnostic.warning(
+                                        "DNS server is not an IP address",
+                                        block.address() + " has the DNS server \"" + text
+                                                + "\". Docker Engine 29 refuses such a service.",
+                                        block.range())
+                                .withHint("Use the server's IP address."));
             }
         });
     }

@@ -62,7 +62,8 @@ class ConfigNetworkTest {
                         "{\"Name\":\"lan\",\"CheckDuplicate\":true,\"ConfigOnly\":true,\"IPAM\":{\"Driver\":\"default\",\"Config\":"
                                 + "[{\"Subnet\":\"192.168.7.0/24\"}]},\"Options\":{\"parent\":\"eth1\"},\"Labels\":{"
                                 + "\"io.skep.topology\":\"shop\",\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\","
-                                + "\"io.skep.address\":\"config_network.lan\"}}");
+                                + "\"io.skep.address\":\"config_network.lan\","
+                                + "\"io.skep.pools\":\"[{\\\"Subnet\\\":\\\"192.168.7.0/24\\\"}]\"}}");
         assertThat(createRequests("b")).hasSize(1);
         assertThat(createRequests("c")).isEmpty();
         assertThat(refresh()).isInstanceOfSatisfying(Observed.Present.class, observed -> {
@@ -71,6 +72,18 @@ class ConfigNetworkTest {
             assertThat(observed.values().get("options")).isEqualTo(SPEC.get("options"));
             assertThat(observed.outputs().get("name")).isEqualTo(Values.text("lan"));
         });
+    }
+
+    @Test
+    void one_from_an_earlier_release_keeps_its_subnet_on_an_engine_that_does_not_report_it() throws Exception {
+        ObjectNode request = ConfigNetworks.createRequest(LAN, SPEC, Fleet.OWNERSHIP);
+        request.withObjectProperty("Labels").remove("io.skep.pools");
+        engine("a").post(ApiPath.to("/networks/create"), request);
+
+        run(new Change.Create(LAN, SPEC, true));
+
+        assertThat(createRequests("a")).hasSize(1);
+        assertThat(observedHosts()).isEqualTo(SPEC.get("hosts"));
     }
 
     @Test

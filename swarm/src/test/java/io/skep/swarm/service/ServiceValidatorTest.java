@@ -57,6 +57,17 @@ class ServiceValidatorTest {
                 .startsWith("compose.yaml:2:3: Host-mode ports share a target; service.shop_web publishes 80/tcp");
     }
 
+    @Test
+    void warns_about_a_dns_server_that_is_a_name() {
+        StackFixture stack = StackFixture.service("dns: [10.0.0.2, 'fe80::1%eth0', ns.example.org]");
+
+        assertThat(stack.resources()).isNotEmpty();
+        assertThat(stack.messages())
+                .singleElement()
+                .asString()
+                .contains("DNS server is not an IP address", "ns.example.org");
+    }
+
     private static Entries port(int published, int target, String protocol, String mode) {
         return Values.textEntries(Map.of("protocol", protocol, "mode", mode))
                 .with("published", Values.number(published))

@@ -108,6 +108,7 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry("swarm.election_tick", List.of("11", "12")),
             Map.entry("service.image", List.of("\"web:2\"", "\"web:3\"")),
             Map.entry("service.resolve_image", List.of("\"never\"", "\"changed\"")),
+            Map.entry("service.dns.servers", List.of("[\"10.0.0.53\"]", "[\"10.0.0.53\", \"10.0.0.54\"]")),
             Map.entry("service.mount.target", List.of("\"/alpha\"", "\"/beta\"")),
             Map.entry("service.mount.type", List.of("\"tmpfs\"", "\"volume\"")),
             Map.entry("service.update.max_failure_ratio", List.of("0.1", "0.3")),
