@@ -27,4 +27,4 @@ repack() {
 echo 'deb [trusted=yes] copy:/srv/engine ./' >>/etc/apt/sources.list.d/sid.list
 printf 'Package: docker.io docker-cli\nPin: version %s-1\nPin-Priority: 600\n' "$version" >/etc/apt/preferences.d/engine-archive
 apt-get update -qq --error-on=any
-apt-get install -qq --yes --download-only --no-install-recommends docker.io docker-cli
+apt-get install -qq --yes --allow-change-held-packages --download-only --no-install-recommends docker.io docker-cli

@@ -216,6 +216,16 @@ public final class ContractSwarm {
                 .anyMatch(task -> task.status().equals(status) && task.error().equals(error), status + " " + error));
     }
 
+    /** Docker Engine 29.7 reports why the pull failed, and earlier ones that there is no image. */
+    void awaitTaskWithoutImage(String service, String status) throws Exception {
+        String image = TaskProgram.MISSING.image();
+        eventually(() -> assertThat(tasks(service))
+                .filteredOn(task -> task.status().equals(status))
+                .extracting(Task::error)
+                .anyMatch(error -> error.equals("No such image: " + image)
+                        || error.startsWith("failed to resolve reference \"" + image + "\"")));
+    }
+
     /** Waits for the state of a service's update, and returns its message. */
     String awaitUpdate(String service, String state) throws Exception {
         eventually(() -> assertThat(service(service).at("/UpdateStatus/State").asString(""))

@@ -103,9 +103,11 @@ interface ErrorContract {
         assertThat(answer(() -> swarm().createObject("networks", request.formatted("front"))))
                 .isEqualTo("409 network with name front already exists");
         swarm().createObject("networks", request.formatted("overlapping"));
-        swarm().steadily(() -> assertThat(
-                        swarm().get("/networks/overlapping").path("Driver").asString())
-                .isEmpty());
+        // Docker Engine 29 lists such a network, but cannot inspect it.
+        swarm().steadily(() -> assertThat(swarm().get("/networks").values())
+                .filteredOn(network -> network.path("Name").asString().equals("overlapping"))
+                .extracting(network -> network.path("Driver").asString())
+                .containsExactly(""));
         swarm().delete("/networks/overlapping");
 
         String service = swarm().create("web", NOWHERE, ingressPort("vip"), "Networks=[{'Target':'front'}]");

@@ -100,9 +100,9 @@ interface EvictionContract {
             swarm().eventually(() -> assertThat(swarm().tasks(onD))
                     .extracting(Task::status)
                     .containsExactlyInAnyOrder("running/shutdown", "running/shutdown", "running/remove"));
-            assertThat(swarm().tasks(Map.of("name", List.of("removed."))))
+            swarm().eventually(() -> assertThat(swarm().tasks(Map.of("name", List.of("removed."))))
                     .extracting(Task::status)
-                    .containsExactly("running/remove");
+                    .containsExactly("running/remove"));
         } finally {
             swarm().hosts.thaw("d");
         }
@@ -159,10 +159,10 @@ interface EvictionContract {
         swarm().create("waiting", TaskProgram.FAIL.setting(), "RestartPolicy/Delay=3600000000000");
         swarm().create("lacking", TaskProgram.MISSING.setting(), "RestartPolicy/Delay=3600000000000");
         swarm().awaitTask("waiting", "ready/ready", "");
-        swarm().awaitTask("lacking", "rejected/ready", "No such image: " + TaskProgram.MISSING.image());
+        swarm().awaitTaskWithoutImage("lacking", "rejected/ready");
 
         swarm().create("web", TaskProgram.MISSING.setting());
-        swarm().awaitTask("web", "rejected/shutdown", "No such image: " + TaskProgram.MISSING.image());
+        swarm().awaitTaskWithoutImage("web", "rejected/shutdown");
         Set<String> seen = new HashSet<>();
         swarm().eventually(() -> {
             List<Task> tasks = swarm().tasks("web");

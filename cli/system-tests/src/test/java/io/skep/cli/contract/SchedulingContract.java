@@ -36,7 +36,8 @@ interface SchedulingContract {
     default void scheduling_spreads_over_the_groups_of_a_preference_and_a_missing_label_is_a_group() throws Exception {
         swarm().updateNode("a", "/Labels={'zone':'east'}");
         swarm().updateNode("b", "/Labels={'zone':'east'}");
-        swarm().updateNode("c", "/Availability='pause'", "/Labels={'zone':'west'}");
+        // Swarm gives the share of a group without room to any other, so c has no group of its own.
+        swarm().updateNode("c", "/Availability='pause'", "/Labels={'zone':'east'}");
         swarm().createOn(
                         "web",
                         "abdd",
