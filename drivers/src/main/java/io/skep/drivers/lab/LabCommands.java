@@ -25,11 +25,13 @@ final class LabCommands {
     private static final String LABELS_FORMAT = "{{.ID}}\t{{.Label \"" + Ownership.TOPOLOGY_LABEL + "\"}}\t{{.Label \""
             + Ownership.LINEAGE_LABEL + "\"}}\t{{.Label \"" + Ownership.ADDRESS_LABEL + "\"}}\t";
 
-    private static final String INSPECT_FORMAT =
-            """
+    private static final String INSPECT_FORMAT = """
             id={{.Id}}
             status={{.State.Status}}
             started={{.State.StartedAt}}
+            topology={{index .Config.Labels "%s"}}
+            lineage={{index .Config.Labels "%s"}}
+            resource={{index .Config.Labels "%s"}}
             host-key={{index .Config.Labels "%s"}}
             system={{index .Config.Labels "%s"}}
             with-engine={{with index .Config.Labels "%s"}}{{.}}{{end}}
@@ -39,7 +41,14 @@ final class LabCommands {
             memory={{.HostConfig.Memory}}
             nano-cpus={{.HostConfig.NanoCpus}}
             disk={{index .HostConfig.Tmpfs "/var/lib/docker"}}
-            {{range .Config.Env}}{{println .}}{{end}}""".formatted(HOST_KEY_LABEL, SYSTEM_LABEL, WITH_ENGINE_LABEL, ENGINE_SUITE_LABEL);
+            {{range .Config.Env}}{{println .}}{{end}}""".formatted(
+                    Ownership.TOPOLOGY_LABEL,
+                    Ownership.LINEAGE_LABEL,
+                    Ownership.ADDRESS_LABEL,
+                    HOST_KEY_LABEL,
+                    SYSTEM_LABEL,
+                    WITH_ENGINE_LABEL,
+                    ENGINE_SUITE_LABEL);
 
     private LabCommands() {}
 

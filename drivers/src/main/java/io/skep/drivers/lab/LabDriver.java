@@ -80,6 +80,12 @@ public final class LabDriver implements Driver, PowerControl {
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         DockerEndpoint engine = engine();
+        // A host that has kept its name needs no listing, which would report any other failure too.
+        CommandResult named = docker.run(LabCommands.inspect(HostLabels.localName(tag)));
+        LabHost host = LabHost.parse(named.stdout());
+        if (named.isSuccess() && host.matches(tag)) {
+            return Optional.of(host.toFound(engine, loginKey(site)));
+        }
         LabContainers containers = listContainers(engine);
         Optional<LabeledObject> container = containers.find(tag);
         if (container.isPresent()) {

@@ -1,6 +1,7 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -30,6 +31,11 @@ record LabHost(Map<String, String> properties) {
 
     String id() {
         return property("id");
+    }
+
+    boolean matches(HostTag tag) {
+        return new LabeledObject(id(), property("topology"), property("lineage"), property("resource"), "")
+                .matches(tag);
     }
 
     /**

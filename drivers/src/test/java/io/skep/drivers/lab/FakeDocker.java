@@ -1,6 +1,7 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.support.ToolCommand;
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.CommandResult;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,12 @@ final class FakeDocker implements DockerCli {
             case "image" -> images.contains(args.getLast()) ? success("0123456789ab") : success("");
             case "build" -> success("" + images.add(args.get(args.indexOf("--tag") + 1)));
             case "create" -> create(args);
-            case "inspect" -> inspect(container(args.getLast()));
+            case "inspect" ->
+                containers.values().stream()
+                        .filter(each -> each.id.equals(args.getLast()) || each.name.equals(args.getLast()))
+                        .findFirst()
+                        .map(this::inspect)
+                        .orElseGet(() -> failure("No such container: " + args.getLast()));
             case "cp" -> unpack(args.getLast().replace(":/", ""), command);
             case "start", "restart", "unpause" -> status(args.getLast(), statusAfterStart);
             case "stop" -> status(args.getLast(), "exited");
@@ -127,9 +133,12 @@ final class FakeDocker implements DockerCli {
 
     private CommandResult inspect(Container container) {
         return success(
-                "id=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\nengine-suite=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
+                "id=%s\ntopology=%s\nlineage=%s\nresource=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\nengine-suite=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
                         .formatted(
                                 container.id,
+                                container.labels.get(Ownership.TOPOLOGY_LABEL),
+                                container.labels.get(Ownership.LINEAGE_LABEL),
+                                container.labels.get(Ownership.ADDRESS_LABEL),
                                 container.status,
                                 container.labels.get(LabCommands.HOST_KEY_LABEL),
                                 container.labels.get(LabCommands.SYSTEM_LABEL),
