@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # copy.sh [MB]: times sending a file to one host against scp, and a new image to five hosts against `docker save | ssh docker load`.
-# A file's time leaves out that of sending one byte. An image's time is that of a whole apply. Half of the image compresses well.
+# A file's time leaves out that of sending one byte. An image's time is that of a whole apply after its build. Half of the image compresses well.
 # shellcheck source=bench/lab.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lab.sh"
 megabytes=${1:-500}
@@ -19,18 +19,12 @@ net_seconds() {
     done | sort -n | sed -n 2p
 }
 
-# build_image NAME: builds an image that no host has, and prints its name.
-build_image() {
+# write_context NAME: writes the build context of an image that no host has.
+write_context() {
     mkdir "$work/hosts/$1"
     head -c "$((megabytes / 2))M" /dev/urandom >"$work/hosts/$1/random"
     head -c "$((megabytes * 1048576 / 6))" /dev/urandom | od -An -v -tx1 -w1024 >"$work/hosts/$1/text"
-    printf 'FROM scratch\nCOPY random text /\nCMD ["none"]\n' >"$work/hosts/$1/Dockerfile"
-    cat >>"$work/hosts/main.hcl" <<END
-image "$1" { context = "./$1" }
-output "$1" { value = image.$1.name }
-END
-    quietly "$skep" -chdir="$work/hosts" apply -auto-approve
-    "$skep" -chdir="$work/hosts" output -raw "$1"
+    printf 'FROM scratch\nCOPY random text /\n' >"$work/hosts/$1/Dockerfile"
 }
 
 save_and_load() {
@@ -39,9 +33,12 @@ save_and_load() {
     wait
 }
 
-require_image() {
+# require_images COUNT: fails unless each host has that many images.
+require_images() {
     local host
-    for host in p0 p1 p2 p3 p4; do quietly on -n "$host" docker image inspect "$1"; done
+    for host in p0 p1 p2 p3 p4; do
+        [ "$(on -n "$host" docker image ls --quiet | wc -l)" = "$1" ] || fail "$host does not have $1 images"
+    done
 }
 
 create_hosts 5 "with_engine = true" 'engine {}
@@ -56,16 +53,15 @@ theirs=$(net_seconds plain_scp)
 on -n p0 'cmp /var/tmp/ours /var/tmp/theirs && rm /var/tmp/ours /var/tmp/theirs'
 row "A file to one host" "$ours" "$theirs"
 
-name=$(build_image theirs)
-theirs=$(seconds save_and_load "$name")
-require_image "$name"
-name=$(build_image ours)
-cat >>"$work/hosts/main.hcl" <<'END'
-service "app" {
-  image    = image.ours.name
-  replicas = 0
-}
-END
+write_context theirs
+quietly docker build --tag "bench-$$" "$work/hosts/theirs"
+theirs=$(seconds save_and_load "bench-$$")
+quietly docker image rm "bench-$$"
+
+write_context ours
+echo 'image "ours" { context = "./ours" }' >>"$work/hosts/main.hcl"
+quietly "$skep" -chdir="$work/hosts" apply -auto-approve -target=image.ours
+require_images 1
 ours=$(seconds "$skep" -chdir="$work/hosts" apply -auto-approve)
-require_image "$name"
+require_images 2
 row "An image to five hosts" "$ours" "$theirs"
