@@ -18,6 +18,8 @@ repack() {
   for path in "${@:2}"; do cp "docker/${path##*/}" "$package/$path"; done
   rm "$package/DEBIAN/md5sums"
   sed -i "s/^Version: .*/Version: $version-1/" "$package/DEBIAN/control"
+  # Docker Engine 29.7 gives containers a time namespace, which trixie's runc does not know.
+  [ "$package" != docker.io ] || sed -i 's/^Depends: /&runc (>= 1.2), /' "$package/DEBIAN/control"
   dpkg-deb -Znone --build "$package" "$file" >/dev/null
   dpkg-deb --field "$file"
   printf 'Filename: ./%s.deb\nSize: %s\nSHA256: %.64s\n\n' "$package" "$(stat -c %s "$file")" "$(sha256sum "$file")"
