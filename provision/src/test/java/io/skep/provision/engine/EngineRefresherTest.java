@@ -161,6 +161,15 @@ class EngineRefresherTest {
         assertThat(observedArchive(archive("b"), archive("c")).get("sha256")).isEqualTo(Values.text("another"));
     }
 
+    @Test
+    void a_difference_that_a_refresh_has_stored_stays_a_difference() throws Exception {
+        engine.host.stub("b".repeat(16) + " ]", 1, "").stub("another ]", 1, "").stub("test -L", 0, "");
+        Entries observed = Values.entriesOf(archive("b"), "archive").with("sha256", Values.text("another"));
+
+        assertThat(observedArchive(archive("b"), archive("b").with("archive", observed)))
+                .isEqualTo(observed);
+    }
+
     private Entries observedArchive(Entries desired, Entries stored) throws InterruptedException {
         return Values.entriesOf(((Observed.Present) refresh(desired, stored)).values(), "archive");
     }

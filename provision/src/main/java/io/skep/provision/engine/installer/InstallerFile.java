@@ -25,6 +25,11 @@ public record InstallerFile(String location, boolean isUrl, String sha256) {
         sha256 = sha256.toLowerCase(Locale.ROOT);
     }
 
+    /** Returns what names the file on a host. A refresh may have stored a short word in place of the checksum. */
+    public String shortChecksum() {
+        return sha256.substring(0, Math.min(16, sha256.length()));
+    }
+
     /** Returns the file to upload, or empty if the host downloads it. */
     public Optional<UploadedFile> upload(String remotePath, Command skipCheck) {
         return isUrl ? Optional.empty() : Optional.of(new UploadedFile(location, sha256, remotePath, skipCheck));

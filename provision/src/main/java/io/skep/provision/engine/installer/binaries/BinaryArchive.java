@@ -196,11 +196,11 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
     }
 
     private String installDirectory() {
-        return VERSIONS_DIRECTORY + "/" + archive.sha256().substring(0, 16);
+        return VERSIONS_DIRECTORY + "/" + archive.shortChecksum();
     }
 
     private String archivePath() {
-        return "/var/lib/skep/archives/docker-" + archive.sha256().substring(0, 16) + ".tgz";
+        return "/var/lib/skep/archives/docker-" + archive.shortChecksum() + ".tgz";
     }
 
     @Override

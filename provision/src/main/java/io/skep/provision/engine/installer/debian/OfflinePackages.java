@@ -147,11 +147,11 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
     }
 
     private String packageDirectory() {
-        return PACKAGES_DIRECTORY + "/" + packages.sha256().substring(0, 16);
+        return PACKAGES_DIRECTORY + "/" + packages.shortChecksum();
     }
 
     private String archivePath() {
-        return "/var/lib/skep/archives/packages-" + packages.sha256().substring(0, 16) + ".tar";
+        return "/var/lib/skep/archives/packages-" + packages.shortChecksum() + ".tar";
     }
 
     @Override

@@ -91,6 +91,6 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     }
 
     private String remotePath() {
-        return SCRIPT_PATH_PREFIX + script.sha256().substring(0, 16) + ".sh";
+        return SCRIPT_PATH_PREFIX + script.shortChecksum() + ".sh";
     }
 }
