@@ -43,6 +43,9 @@ public final class SecretExtractor {
     /** The name of a decoded text. It is a telling one, because what is encoded along with a secret is often another. */
     private static final String ENCODED = "encoded_secret";
 
+    /** A {@code $} that continues a word, or that no separator follows. */
+    private static final Pattern PARTIAL_REFERENCE = Pattern.compile("(?<=[\\w.-])\\$|\\$(?=[^\\s&;\"'@])");
+
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{11,}={0,2}");
     private static final Pattern HARMLESS =
             Pattern.compile("(?i)|true|false|yes|no|on|off|\\d{1,4}|/[\\w./-]+\\.\\w+|/run/secrets/.*");
@@ -192,8 +195,11 @@ public final class SecretExtractor {
     private boolean isRestSecret(String name, String rest) {
         boolean isExplained = rest.matches("\\w+://[^/\\s]*:\\$@\\S*|(Basic|Bearer) \\$")
                 || (name.equals(ENCODED) && rest.matches("[\\w.@-]*:\\$"));
-        // A reference that only starts a password does not stand for it.
-        return isSecret(isExplained ? "" : name, rest.replace(":$@", "@").replaceAll("\\$(?=[\\w.-])", "x"));
+        // A reference that is only part of a password does not stand for it, and must not make it look too short to be
+        // one.
+        return isSecret(
+                isExplained ? "" : name,
+                PARTIAL_REFERENCE.matcher(rest.replace(":$@", "@")).replaceAll("X".repeat(20)));
     }
 
     private static String placeholder(int index) {

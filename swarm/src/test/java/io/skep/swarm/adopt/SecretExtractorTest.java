@@ -48,6 +48,13 @@ class SecretExtractorTest {
             TWICE | WVcxaVpYSTNkMkZzYm5WMA== | base64encode(base64encode(random_password.db.result))
             HOOK_SECRET | https://amber7walnut/hunter2 | replace(var.web_hook_secret,
             LONGER   | a password=amber7walnut-hunter2    | replace(var.web_longer,
+            BANG     | a password=amber7walnut!hunter2    | replace(var.web_bang,
+            TWO      | a token=amber7walnutamber7walnut:x | replace(var.web_two,
+            AUTH     | Bearer amber7walnut.ab1            | replace(var.web_auth,
+            AFTER    | https://amber7walnut-hunter22@h    | replace(var.web_after,
+            BEFORE   | https://hunter22-amber7walnut@h    | replace(var.web_before,
+            GIT      | https://amber7walnut@h/a           | "https://${random_password.db.result}@h/a"
+            BUCKET   | s3://logs-amber7walnut/a           | "s3://logs-${random_password.db.result}/a"
             KNOWN            | amber7walnut.hunter2       | replace(var.web_known,
             OTHER            | Basic YW5uOmh1bnRlcjI=     | var.web_other
             BLOB             | cGFzc3dvcmQ9aHVudGVyMg==   | var.web_blob
