@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -79,7 +80,8 @@ record AddressPool(
 
     /**
      * Returns a network with each address spelled as in a spec, if that means the same. Docker Engine 29 shortens IPv6
-     * addresses and clears the host bits of a range, also in networks that are older than itself.
+     * addresses and clears the host bits of a range, also in networks that are older than itself. Every engine lists the
+     * IPv4 pools of its own instance of a network first.
      */
     static JsonNode spelledAs(Entries spec, JsonNode network) {
         JsonNode copy = network.deepCopy();
@@ -91,7 +93,23 @@ record AddressPool(
                 pool.auxAddresses.forEach((name, text) -> respell(document.path("AuxiliaryAddresses"), name, text));
             }
         }
+        if (copy.at("/IPAM/Config") instanceof ArrayNode documents) {
+            orderFamilies(documents, subnets(of(spec)));
+        }
         return copy;
+    }
+
+    /** Puts IPv4 and IPv6 pools where the subnets have them. The order within a family stays, because allocation follows it. */
+    private static void orderFamilies(ArrayNode documents, List<Cidr> subnets) {
+        List<JsonNode> rest = new ArrayList<>(documents.values());
+        documents.removeAll();
+        for (Cidr subnet : subnets) {
+            rest.stream()
+                    .filter(document -> document.path("Subnet").asString("").contains(":") == subnet.isIpv6())
+                    .findFirst()
+                    .ifPresent(document -> documents.add(rest.remove(rest.indexOf(document))));
+        }
+        documents.addAll(rest);
     }
 
     private static void respell(JsonNode document, String field, String text) {

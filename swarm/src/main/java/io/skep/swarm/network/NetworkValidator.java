@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Validates the rules for {@code network} and {@code config_network} blocks that a schema cannot express, such as that
@@ -33,6 +35,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             "labels");
     private static final Set<Value> EMPTY_VALUES =
             Set.of(Value.NOTHING, Entries.NONE, Values.bool(false), new Items(List.of()));
+    private static final Set<String> NODE_LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
     private static final int MIN_MTU = 68;
     private static final int MIN_IPV6_MTU = 1280;
     private static final int MAX_MTU = 65_535;
@@ -67,6 +70,25 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         validateMtu(block, spec);
         validateIngress(block, spec);
         validateConfigFrom(block, spec);
+        warnOfDroppedSettings(block, spec);
+    }
+
+    /** For a driver that is local to each node, a swarm keeps only the driver's name (see Allocate in moby's cnmallocator). */
+    private static void warnOfDroppedSettings(EvaluatedBlock block, NetworkSpec spec) {
+        List<String> dropped = Stream.of(
+                        "subnet", AddressPool.BLOCK, "ipam_driver", "ipam_options", "options", "mtu", "encrypted")
+                .filter(key -> !EMPTY_VALUES.contains(block.body().get(key)))
+                .toList();
+        if (NODE_LOCAL_DRIVERS.contains(spec.driver()) && !spec.usesConfigFrom() && !dropped.isEmpty()) {
+            block.diagnostics()
+                    .add(Diagnostic.warning(
+                                    "Network settings have no effect",
+                                    block.address() + " sets " + String.join(", ", dropped)
+                                            + ", which a swarm drops from a " + spec.driver()
+                                            + " network. Every apply will replace the network.",
+                                    block.range())
+                            .withHint("Move the settings to a config_network block, and name it in config_from."));
+        }
     }
 
     /** Reports the settings that the engine rejects on a network with {@code config_from}. */

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -84,6 +86,30 @@ class ConfigNetworkTest {
 
         assertThat(createRequests("a")).hasSize(1);
         assertThat(observedHosts()).isEqualTo(SPEC.get("hosts"));
+    }
+
+    @Test
+    void an_engine_may_list_the_ipv4_pools_first_but_not_in_another_order() {
+        Entries spec = withPools("fd00:7::/64", "10.7.0.0/24", "10.8.0.0/24");
+
+        assertThat(observedPools(withPools("10.7.0.0/24", "10.8.0.0/24", "fd00:7::/64"), spec))
+                .isEqualTo(spec.get("pool"));
+        assertThat(observedPools(withPools("10.8.0.0/24", "10.7.0.0/24", "fd00:7::/64", "10.9.0.0/24"), spec))
+                .isEqualTo(withPools("fd00:7::/64", "10.8.0.0/24", "10.7.0.0/24", "10.9.0.0/24")
+                        .get("pool"));
+    }
+
+    private static Entries withPools(String... subnets) {
+        return Entries.NONE.with(
+                "pool",
+                new Value.Items(Stream.of(subnets)
+                        .<Value>map(subnet -> Values.textEntries(Map.of("subnet", subnet)))
+                        .toList()));
+    }
+
+    private static Value observedPools(Entries reported, Entries spec) {
+        SwarmNetwork network = new SwarmNetwork(ConfigNetworks.createRequest(LAN, reported, Fleet.OWNERSHIP));
+        return ConfigNetworks.observedValues(network, spec, spec).get("pool");
     }
 
     @Test

@@ -133,6 +133,21 @@ class NetworkValidatorTest {
                         "network.n sets config_from, which the overlay driver does not support. Use another driver, such as macvlan.");
     }
 
+    @Test
+    void settings_that_a_swarm_drops_get_a_warning() {
+        Entries macvlan = Entries.NONE.with("driver", Values.text("macvlan"));
+        Entries settings = Entries.NONE
+                .with("subnet", Values.text("10.7.0.0/24"))
+                .with("options", Values.textEntries(Map.of("parent", "eth1")));
+
+        assertThat(validate(macvlan.overlaidWith(settings)))
+                .containsExactly("network.n sets subnet, options, which a swarm drops from a macvlan network."
+                        + " Every apply will replace the network.");
+        assertThat(validate(macvlan.with("labels", Values.textEntries(Map.of("a", "b")))))
+                .isEmpty();
+        assertThat(validate(settings)).isEmpty();
+    }
+
     private static Entries pools(String... subnets) {
         return Entries.NONE.with(
                 "pool",
