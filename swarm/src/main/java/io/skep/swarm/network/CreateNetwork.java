@@ -85,7 +85,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                 throw new RemoteException(
                         "The swarm did not allocate addresses for network " + dockerName()
                                 + ", so skep removed the network. Its subnet may already be in use."
-                                + " Docker Engine 28.5 and 29 also allocate no IPv6 subnets."
+                                + " Docker Engine 27 to 29 also allocate no IPv6 subnets."
                                 + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }

@@ -115,7 +115,7 @@ class VersionWarningsTest {
     }
 
     @Test
-    void a_new_overlay_with_an_ipv6_subnet_gets_a_warning() throws IOException {
+    void an_overlay_with_an_ipv6_subnet_gets_a_warning_if_it_or_the_fault_is_new() throws IOException {
         Fleet fleet = new Fleet(directory, """
                 network "both" {
                   ipv6 = true
@@ -123,11 +123,16 @@ class VersionWarningsTest {
                   pool { subnet = "fd00:8::/64" }
                 }
                 """);
+        String warning = "This plan puts network.both on Docker Engine 27.0 to 29.7";
         fleet.edit("27.5", "28.5");
         assertThat(fleet.runSuccessfully("plan")).doesNotContain("IPv6 subnet");
 
+        fleet.edit("28.5", "26.1");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("IPv6 subnet");
+        fleet.edit("26.1", "28.5");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains(warning);
+
         fleet.edit("fd00:8", "fd00:9");
-        assertThat(fleet.runSuccessfully("plan"))
-                .contains("This plan creates network.both on Docker Engine 28.5 to 29.7");
+        assertThat(fleet.runSuccessfully("plan")).contains(warning);
     }
 }

@@ -63,7 +63,8 @@ public final class VersionWarnings implements PlanCheck {
                     fault(EngineMove::inSwarm)
                             .filter(_ -> !services(Service::usesRoutingMesh).isEmpty());
                 case OPEN_FILES ->
-                    fault(engine -> EngineMove.hasDockersPackages(engine.spec()) && enters(engine, "default-ulimits"));
+                    fault(engine ->
+                            EngineMove.hasDockersPackages(engine.spec()) && entersWithout(engine, "default-ulimits"));
                 case SOCKET_CLIENTS -> socketClients();
                 case ENCRYPTION -> encryption();
                 case IPV6_OVERLAY -> ipv6Overlays();
@@ -79,8 +80,9 @@ public final class VersionWarnings implements PlanCheck {
         }
 
         private Optional<Diagnostic> socketClients() {
-            String hosts =
-                    hosts(engines, engine -> engine.inSwarm() && receives(engine) && enters(engine, "min-api-version"));
+            String hosts = hosts(
+                    engines,
+                    engine -> engine.inSwarm() && receives(engine) && entersWithout(engine, "min-api-version"));
             List<Address> clients = hosts.isEmpty() ? List.of() : services(Service::mountsEngineSocket);
             return clients.isEmpty()
                     ? Optional.empty()
@@ -108,13 +110,15 @@ public final class VersionWarnings implements PlanCheck {
         }
 
         private Optional<Diagnostic> ipv6Overlays() {
+            // A leader allocates the existing networks again when it starts.
+            boolean crosses = engines.stream().anyMatch(node -> node.inSwarm() && receives(node) && enters(node));
             List<Address> networks = networks(network -> network.isOverlay() && network.hasIpv6Subnet()).stream()
-                    .filter(this::isCreated)
+                    .filter(network -> crosses || isCreated(network))
                     .toList();
             return !networks.isEmpty() && engines.stream().anyMatch(node -> node.inSwarm() && note.covers(node.after()))
                     ? warning(
                             "Overlay network with an IPv6 subnet",
-                            "This plan creates " + names(networks) + " on " + versions() + ", with which")
+                            "This plan puts " + names(networks) + " on " + versions() + ", with which")
                     : Optional.empty();
         }
 
@@ -122,12 +126,15 @@ public final class VersionWarnings implements PlanCheck {
             return engine.arrives() && note.covers(engine.after());
         }
 
-        /** Returns whether an engine, or else the swarm that it joins, comes from outside the note's versions unprepared. */
-        private boolean enters(EngineMove engine, String preparingOption) {
-            boolean fromOutside = isOutside(engine.before())
+        /** Returns whether an engine, or else the swarm that it joins, comes from outside the note's versions. */
+        private boolean enters(EngineMove engine) {
+            return isOutside(engine.before())
                     || (engine.joins()
                             && engines.stream().anyMatch(node -> node.inSwarm() && isOutside(node.before())));
-            return fromOutside && !engine.spec().options().entries().containsKey(preparingOption);
+        }
+
+        private boolean entersWithout(EngineMove engine, String option) {
+            return enters(engine) && !engine.spec().options().entries().containsKey(option);
         }
 
         private boolean isOutside(String version) {

@@ -28,7 +28,7 @@ public record VersionNote(
         FAULT,
         /** Like a fault, if services use the routing mesh. */
         ROUTING_MESH,
-        /** If a plan creates an overlay network with an IPv6 subnet. */
+        /** If a plan creates an overlay network with an IPv6 subnet, or brings these versions to a swarm that has one. */
         IPV6_OVERLAY,
         /** If some nodes have these versions and others do not, and a network is encrypted. */
         ENCRYPTION,
