@@ -16,6 +16,7 @@ import io.skep.swarm.engineapi.ListingEngineReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -280,7 +281,7 @@ public final class Managers {
     public static <T> T executeOnce(ApplyContext context, ManagerOperation<T> operation)
             throws RemoteException, InterruptedException {
         RemoteException lastError = new RemoteException("skep does not know of any manager of the swarm", false);
-        for (Address host : candidateHosts(context)) {
+        for (Address host : newestFirst(context, candidateHosts(context))) {
             EngineReader engine;
             try {
                 engine = openManager(context, host);
@@ -299,6 +300,15 @@ public final class Managers {
             }
         }
         throw lastError;
+    }
+
+    /** An older engine neither shows nor keeps the fields of a newer one, so an update through it would erase them. */
+    private static List<Address> newestFirst(ReadContext context, Collection<Address> hosts) {
+        return hosts.stream()
+                .sorted(Comparator.comparing((Address host) ->
+                                NodeEngine.of(context.outputs(host.engine())).api())
+                        .reversed())
+                .toList();
     }
 
     // Uses a read-only connection, which fails fast. A writable connection would wait for a host that may never boot

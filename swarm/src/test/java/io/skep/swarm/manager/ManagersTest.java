@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.ReadOnlyContext;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.fake.FakeEngine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests which manager serves the reads of one plan. */
+/** Tests which manager serves the reads of one plan, and the changes of an apply. */
 class ManagersTest {
 
     private final Fleet fleet = new Fleet("a", "b", "c");
@@ -77,6 +80,17 @@ class ManagersTest {
                         : new Observed.Present(Entries.NONE, Entries.NONE));
 
         assertThat(observed).isInstanceOf(Observed.Present.class);
+    }
+
+    @Test
+    void changes_go_to_the_newest_engine_that_responds() throws Exception {
+        Map.of("a", "1.45", "b", "1.51", "c", "1.55")
+                .forEach((host, api) -> fleet.context.addOutputs(
+                        Fleet.node(host).engine(), Entries.NONE.with("api_version", Values.text(api))));
+
+        assertThat(Managers.execute(fleet.context, EngineApi::host)).isEqualTo("c");
+        fleet.engine("c").silence();
+        assertThat(Managers.execute(fleet.context, EngineApi::host)).isEqualTo("b");
     }
 
     private Observed read() throws InterruptedException {
