@@ -112,6 +112,22 @@ record AddressPool(
         documents.addAll(rest);
     }
 
+    /** Returns whether a spec has an IPv6 subnet. */
+    static boolean hasIpv6(Entries spec) {
+        return subnets(of(spec)).stream().anyMatch(Cidr::isIpv6);
+    }
+
+    /** Returns a network without its IPv6 pools. */
+    static JsonNode withoutIpv6(JsonNode network) {
+        JsonNode copy = network.deepCopy();
+        if (copy.at("/IPAM/Config") instanceof ArrayNode pools) {
+            pools.removeIf(pool -> Cidr.parse(pool.path("Subnet").asString(""))
+                    .filter(Cidr::isIpv6)
+                    .isPresent());
+        }
+        return copy;
+    }
+
     private static void respell(JsonNode document, String field, String text) {
         Optional<Cidr> observed = Cidr.parseBlockOrAddress(document.path(field).asString(""));
         if (observed.isPresent() && observed.equals(Cidr.parseBlockOrAddress(text))) {

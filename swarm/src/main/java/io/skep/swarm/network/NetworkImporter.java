@@ -12,6 +12,7 @@ import io.skep.swarm.document.AdoptedResource;
 import io.skep.swarm.document.NonDefaultValues;
 import io.skep.swarm.document.UnsupportedFields;
 import io.skep.swarm.engineapi.SwarmView;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,9 +76,7 @@ public final class NetworkImporter {
 
     /** Returns the first address of the subnet, which the engine uses as the default gateway. */
     private static Optional<String> defaultGateway(AddressPool pool) {
-        return pool.subnet()
-                .filter(subnet -> subnet.matches("[\\d.]+\\.0/\\d+"))
-                .map(subnet -> subnet.replaceFirst("\\.0/\\d+$", ".1"));
+        return pool.cidr().filter(subnet -> !subnet.isIpv6()).map(subnet -> subnet.address(BigInteger.ONE));
     }
 
     private static ObjectNode settings(JsonNode network) {

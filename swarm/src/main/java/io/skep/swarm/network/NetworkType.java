@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The {@code network} resource type: a swarm-scoped network that services on all nodes share.
@@ -99,8 +100,12 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
 
     @Override
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmNetwork network) {
-        return NetworkDocument.observedValues(
-                AddressPool.spelledAs(target.desired().orElse(target.spec()), network.json()));
+        Entries desired = target.desired().orElse(target.spec());
+        // While such a network has a task on the manager, Docker Engine 29 shows the subnet that this node has picked.
+        boolean nodesPickIpv6 =
+                NetworkSpec.of(desired).ipv6() && !AddressPool.hasIpv6(desired) && !AddressPool.hasIpv6(target.spec());
+        JsonNode json = nodesPickIpv6 ? AddressPool.withoutIpv6(network.json()) : network.json();
+        return NetworkDocument.observedValues(AddressPool.spelledAs(desired, json));
     }
 
     @Override

@@ -169,11 +169,15 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         }
 
         if (spec.ipv6() && !hasIpv6Subnet && allSubnetsKnown) {
-            reportError(
-                    block,
-                    "ipv6",
-                    "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one."
-                            + " Add pool { subnet = \"fd00:7::/64\" }.");
+            block.diagnostics()
+                    .add(Diagnostic.warning(
+                                    "Network has no IPv6 subnet",
+                                    block.address() + " enables ipv6 but has no IPv6 subnet, and a swarm does not"
+                                            + " allocate one. On Docker Engine 29 each node picks its own, and older"
+                                            + " nodes may reject the network's tasks.",
+                                    block.range())
+                            .withHint("Remove ipv6 unless the tasks need it. Before Docker Engine 28.5, you can"
+                                    + " instead add pool { subnet = \"fd00:7::/64\" }."));
         } else if (hasIpv6Subnet && !spec.ipv6()) {
             reportError(block, AddressPool.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }

@@ -64,7 +64,7 @@ class NetworkValidatorTest {
     }
 
     @Test
-    void pools_must_not_overlap_and_ipv6_requires_an_ipv6_pool() {
+    void pools_must_not_overlap_and_ipv6_without_an_ipv6_pool_is_reported() {
         assertThat(validate(pools("10.7.0.0/16", "10.7.3.0/24")))
                 .containsExactly("network.n has overlapping pools: 10.7.0.0/16 and 10.7.3.0/24.");
         assertThat(validate(pools("10.7.0.0/24", "fd00:7::/64").with("ipv6", Values.bool(true))))

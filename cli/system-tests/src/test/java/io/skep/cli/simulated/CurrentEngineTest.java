@@ -149,6 +149,38 @@ class CurrentEngineTest {
     }
 
     @Test
+    void a_network_is_not_replaced_for_the_ipv6_subnet_that_a_node_has_picked() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                network "lan" {
+                  ipv6   = true
+                  subnet = "10.7.0.0/24"
+                }
+                """);
+        fleet.swarm()
+                .byHand(
+                        "networks",
+                        "lan",
+                        network -> network.withArray("/IPAM/Config").addObject().put("Subnet", "fd59:61f5:6a9b::/64"));
+
+        assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).contains("Network has no IPv6 subnet");
+    }
+
+    @Test
+    void removing_a_declared_ipv6_subnet_is_a_change() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                network "lan" {
+                  ipv6 = true
+                  pool { subnet = "10.7.0.0/24" }
+                  pool { subnet = "fd00:7::/64" }
+                }
+                """);
+
+        fleet.edit("pool { subnet = \"fd00:7::/64\" }", "");
+
+        assertThat(fleet.runExpecting(2, "plan", "-detailed-exitcode")).contains("network.lan must be replaced");
+    }
+
+    @Test
     void name_servers_are_compared_as_addresses() throws IOException {
         Fleet fleet = new Fleet(directory, WEB);
         assertThat(spec(fleet)
