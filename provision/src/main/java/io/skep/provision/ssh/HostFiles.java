@@ -16,7 +16,9 @@ import net.schmizz.sshj.sftp.FileMode;
 import net.schmizz.sshj.sftp.OpenMode;
 import net.schmizz.sshj.sftp.RemoteFile;
 import net.schmizz.sshj.sftp.RemoteResourceInfo;
+import net.schmizz.sshj.sftp.Response.StatusCode;
 import net.schmizz.sshj.sftp.SFTPClient;
+import net.schmizz.sshj.sftp.SFTPException;
 
 /**
  * Accesses a host's files over SFTP (draft-ietf-secsh-filexfer-02) with the login user's permissions. Created by {@link
@@ -80,8 +82,12 @@ public final class HostFiles implements FileTree, AutoCloseable {
         return new FilterOutputStream(file.new RemoteFileOutputStream(0, MAX_PENDING_REQUESTS)) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int written = 0; written < length; written += maxWriteBytes) {
-                    out.write(bytes, offset + written, Math.min(maxWriteBytes, length - written));
+                try {
+                    for (int written = 0; written < length; written += maxWriteBytes) {
+                        out.write(bytes, offset + written, Math.min(maxWriteBytes, length - written));
+                    }
+                } catch (SFTPException e) {
+                    throw explained(e);
                 }
             }
 
@@ -89,9 +95,21 @@ public final class HostFiles implements FileTree, AutoCloseable {
             public void close() throws IOException {
                 try (file) {
                     super.close();
+                } catch (SFTPException e) {
+                    throw explained(e);
                 }
             }
         };
+    }
+
+    /** SFTP has no status for a full disk, and OpenSSH says only "Failure". */
+    private IOException explained(SFTPException refusal) {
+        return refusal.getStatusCode() == StatusCode.FAILURE
+                ? new IOException(
+                        host + " could not write the file (" + refusal.getMessage()
+                                + "), which is now incomplete. Its disk may be full.",
+                        refusal)
+                : refusal;
     }
 
     @Override

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests SFTP file access against an in-process server. */
 @Timeout(60)
@@ -53,6 +55,17 @@ class HostFilesTest extends SshServerFixture {
             out.write("short".getBytes(UTF_8));
         }
         assertThat(Files.readString(Path.of(path))).isEqualTo("short");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3_000_000})
+    void a_write_to_a_full_disk_names_the_likely_cause(int size) {
+        assertThatThrownBy(() -> {
+                    try (OutputStream out = files.write("/dev/full", 0666)) {
+                        out.write(new byte[size]);
+                    }
+                })
+                .hasMessageContainingAll("alpha could not write the file", "Its disk may be full.");
     }
 
     @Test
