@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.step.ChangeEngineUser;
@@ -205,7 +206,7 @@ public final class EngineSteps {
     /**
      * Returns the version that an upgrade can roll back to. That is the version in the state if an interrupted run may
      * already have installed the new one, and otherwise the running version. Returns an empty string if that version
-     * satisfies the desired one.
+     * satisfies the desired one. Without a desired version, only a new archive is an upgrade.
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
@@ -218,11 +219,14 @@ public final class EngineSteps {
                 : Optional.empty();
         Optional<String> runningVersion =
                 EngineSpec.of(update.before()).running() ? outputs.version() : Optional.empty();
-        return EngineSpec.of(update.after())
-                .version()
-                .flatMap(desired -> interruptedVersion
-                        .or(() -> runningVersion)
-                        .filter(candidate -> !EngineVersion.matches(desired, candidate)))
+        EngineSpec after = EngineSpec.of(update.after());
+        boolean switchesArchive = after.comesFrom(EngineSource.ARCHIVE)
+                && (interruptedVersion.isPresent() || EngineType.installsSoftware(update));
+        return interruptedVersion
+                .or(() -> runningVersion)
+                .filter(candidate -> after.version()
+                        .map(desired -> !EngineVersion.matches(desired, candidate))
+                        .orElse(switchesArchive))
                 .orElse("");
     }
 

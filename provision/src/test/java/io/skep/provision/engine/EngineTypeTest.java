@@ -140,6 +140,24 @@ class EngineTypeTest {
     }
 
     @Test
+    void a_new_archive_can_be_rolled_back_without_a_version() {
+        Entries desired = Entries.NONE
+                .with("source", Values.text("archive"))
+                .with("running", Values.bool(true))
+                .with("on_failure", Values.text("rollback"));
+        Difference archive = new Difference("archive.sha256", Values.text("a"), Values.text("b"), false);
+        Difference label = new Difference("labels", Values.text("a"), Values.text("b"), false);
+        StubPlanContext context = new StubPlanContext()
+                .withObserved(
+                        ENGINE, new Observed.Present(desired, Entries.NONE.with("version", Values.text("28.5.2"))));
+
+        assertThat(type.updateSteps(new Change.Update(ENGINE, desired, desired, List.of(archive)), context))
+                .containsExactly(new InstallEngine(ENGINE, desired, "", "28.5.2"));
+        assertThat(type.updateSteps(new Change.Update(ENGINE, desired, desired, List.of(label)), context))
+                .containsExactly(new ConfigureEngine(ENGINE, desired, Entries.NONE));
+    }
+
+    @Test
     void updates_users_in_a_separate_step_that_knows_the_previous_users() {
         Value twoUsers = Values.texts(List.of("ann", "bob"));
         Value oneUser = Values.texts(List.of("ann"));

@@ -68,7 +68,7 @@ public final class VersionWarnings implements PlanCheck {
                 case SOCKET_CLIENTS -> socketClients();
                 case ENCRYPTION -> encryption();
                 case IPV6_OVERLAY -> ipv6Overlays();
-                case CONTAINERD_STORE, SWARM_NFTABLES -> Optional.empty();
+                case CONTAINERD_STORE, NEW_KEYS, SWARM_NFTABLES -> Optional.empty();
             };
         }
 

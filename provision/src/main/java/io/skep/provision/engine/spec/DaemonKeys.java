@@ -1,5 +1,6 @@
 package io.skep.provision.engine.spec;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,6 +27,10 @@ public final class DaemonKeys {
             swarm-raft-election-tick swarm-raft-heartbeat-tick tls tlscacert tlscert tlskey tlsverify userland-proxy
             userland-proxy-path userns-remap
             """.strip().split("\\s+"));
+
+    /** The keys with which an engine before 29 does not start. */
+    public static final List<String> NEW_IN_29 =
+            List.of("bridge-accept-fwmark", "firewall-backend", "min-api-version", "nri-opts");
 
     private static final Map<String, String> SHORT_FLAGS = Map.ofEntries(
             Map.entry("b", "bridge"),

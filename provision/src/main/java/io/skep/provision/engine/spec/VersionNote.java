@@ -38,6 +38,8 @@ public record VersionNote(
         OPEN_FILES,
         /** For {@code data_root}, and before a downgrade. */
         CONTAINERD_STORE,
+        /** For {@link DaemonKeys#NEW_IN_29}, before a downgrade. */
+        NEW_KEYS,
         /** For {@link FirewallBackend}. */
         SWARM_NFTABLES;
 

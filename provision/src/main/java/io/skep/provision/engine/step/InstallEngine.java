@@ -18,6 +18,7 @@ import io.skep.provision.engine.daemon.LogLimit;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.EngineVersion;
@@ -87,7 +88,7 @@ public record InstallEngine(
                         currentFiles);
             }
             try {
-                install(new ImageStoreCheck(host, before, desired), installer, facts, version);
+                install(new DowngradeCheck(host, before, desired), installer, facts, version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -153,20 +154,20 @@ public record InstallEngine(
         checkOrigin(host, installer, status, desired);
         uploadFile(host, installer);
         Optional<String> version = desired.version();
-        ImageStoreCheck storeCheck = new ImageStoreCheck(host, status, desired);
+        DowngradeCheck downgrade = new DowngradeCheck(host, status, desired);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
                 cached.deliverFromCache(host, "share");
                 if (cached.tryDownload(host, "download").isEmpty()) {
-                    storeCheck.checkDataPreserved(cached.versionToInstall());
+                    downgrade.check(cached.versionToInstall());
                     return;
                 }
             }
         }
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
-        storeCheck.checkDataPreserved(updated.versionToInstall());
+        downgrade.check(updated.versionToInstall());
         updated.deliverFromCache(host, "share-anew");
         Optional<String> failure = updated.tryDownload(host, "download-again");
         if (failure.isPresent()) {
@@ -232,14 +233,14 @@ public record InstallEngine(
     }
 
     private static void install(
-            ImageStoreCheck storeCheck, EngineInstaller installer, HostFacts facts, Optional<String> version)
+            DowngradeCheck downgrade, EngineInstaller installer, HostFacts facts, Optional<String> version)
             throws RemoteException, InterruptedException {
-        EngineHost host = storeCheck.host();
+        EngineHost host = downgrade.host();
         uploadFile(host, installer);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
-                storeCheck.checkDataPreserved(cached.versionToInstall());
+                downgrade.check(cached.versionToInstall());
                 cached.deliverFromCache(host, "share");
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
@@ -249,7 +250,7 @@ public record InstallEngine(
         // The package index can be less than a day old and still be out of date.
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
-        storeCheck.checkDataPreserved(updated.versionToInstall());
+        downgrade.check(updated.versionToInstall());
         updated.deliverFromCache(host, "share-anew");
         CommandResult result = runDetached(host, "install-anew", updated.installCommand());
         if (!result.isSuccess()) {
@@ -330,23 +331,45 @@ public record InstallEngine(
     }
 
     /**
-     * Guards against a downgrade that would hide an engine's images and containers. An engine first installed with version
+     * Guards against a downgrade after which the engine would not start, or would hide its images and containers. An engine first installed with version
      * 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
      * Otherwise it starts empty, although nothing is deleted.
      *
      * @param status the engine's status before the installation; an engine that does not respond cannot be checked
      * @param spec the engine's resolved spec
      */
-    private record ImageStoreCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
+    private record DowngradeCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
 
         private static final String FEATURES = "features";
         private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
+
+        void check(Optional<String> nextVersion) throws RemoteException, InterruptedException {
+            checkSettingsAccepted(nextVersion);
+            checkDataPreserved(nextVersion);
+        }
+
+        /** The next version first starts with the current {@code daemon.json}, even if the plan also removes a key. */
+        private void checkSettingsAccepted(Optional<String> nextVersion) throws RemoteException, InterruptedException {
+            Optional<String> olderVersion = nextVersion.filter(Topic.NEW_KEYS::excludes);
+            if (olderVersion.isEmpty() || !Topic.NEW_KEYS.covers(status.binaryVersion())) {
+                return;
+            }
+            List<String> keys = DaemonKeys.NEW_IN_29.stream()
+                    .filter(host.readFiles().daemonJson()::has)
+                    .toList();
+            if (!keys.isEmpty()) {
+                throw new UserError(host.name() + ": Docker Engine " + olderVersion.get() + " would not start, because"
+                        + " it does not know " + String.join(", ", keys) + " in " + EngineFiles.DAEMON_JSON
+                        + ". Keep the current version, remove that from options or from the file, and apply. Then"
+                        + " change the version");
+            }
+        }
 
         /**
          * Fails if the next version would start without the existing images and containers, unless a store was chosen
          * explicitly.
          */
-        void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
+        private void checkDataPreserved(Optional<String> nextVersion) throws RemoteException, InterruptedException {
             Optional<EngineStatus.Running> engineWithData = status.daemon()
                     .filter(running -> running.usesContainerdStore() && running.containers() + running.images() > 0)
                     .filter(running -> !Topic.CONTAINERD_STORE.excludes(running.version()));

@@ -52,6 +52,17 @@ class ImageStoreTest {
     }
 
     @Test
+    void refuses_a_downgrade_to_an_engine_that_would_not_start_with_the_hosts_settings() {
+        FakeEngineHost engine = FakeEngineHost.runningVersion("29.0.2");
+        engine.host.file(EngineFiles.DAEMON_JSON, "{\"min-api-version\": \"1.24\", \"debug\": true}");
+
+        assertThatThrownBy(() -> install(engine, OLDER))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("would not start, because it does not know min-api-version in");
+        assertThat(engine.currentVersion()).isEqualTo("29.0.2");
+    }
+
+    @Test
     void allows_a_downgrade_if_nothing_is_lost() throws Exception {
         FakeEngineHost empty = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(0);
         FakeEngineHost upgraded = FakeEngineHost.runningVersion("29.0.2");
