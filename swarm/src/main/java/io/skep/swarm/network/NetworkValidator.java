@@ -176,7 +176,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                                             + " allocate one. On Docker Engine 29 each node picks its own, and older"
                                             + " nodes may reject the network's tasks.",
                                     block.range())
-                            .withHint("Remove ipv6 unless the tasks need it. Before Docker Engine 28.5, you can"
+                            .withHint("Remove ipv6 unless the tasks need it. Before Docker Engine 27, you can"
                                     + " instead add pool { subnet = \"fd00:7::/64\" }."));
         } else if (hasIpv6Subnet && !spec.ipv6()) {
             reportError(block, AddressPool.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
