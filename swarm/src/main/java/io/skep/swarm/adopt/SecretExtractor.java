@@ -43,8 +43,15 @@ public final class SecretExtractor {
     /** The name of a decoded text. It is a telling one, because what is encoded along with a secret is often another. */
     private static final String ENCODED = "encoded_secret";
 
-    /** A {@code $} that continues a word, or that no separator follows. */
-    private static final Pattern PARTIAL_REFERENCE = Pattern.compile("(?<=[\\w.-])\\$|\\$(?=[^\\s&;\"'@])");
+    /** A {@code $} that is the whole password of a URL, and what precedes it. */
+    private static final Pattern URL_PASSWORD = Pattern.compile("(://[^/\\s]*):\\$(?=@(?![^/\\s?#\"]*@))");
+
+    /**
+     * A {@code $} that continues a word, or that no separator follows. {@code @} separates only a URL's user, and only the
+     * closing quote ends a quoted text.
+     */
+    private static final Pattern PARTIAL_REFERENCE =
+            Pattern.compile("(?<=[\\w.-])\\$|\\$(?=[^\\s&;\"'@])|(?<!//)\\$(?=@)|(?<=\")\\$(?!\")");
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{11,}={0,2}");
     private static final Pattern HARMLESS =
@@ -197,9 +204,10 @@ public final class SecretExtractor {
                 || (name.equals(ENCODED) && rest.matches("[\\w.@-]*:\\$"));
         // A reference that is only part of a password does not stand for it, and must not make it look too short to be
         // one.
+        String withoutPassword = URL_PASSWORD.matcher(rest).replaceAll("$1");
         return isSecret(
                 isExplained ? "" : name,
-                PARTIAL_REFERENCE.matcher(rest.replace(":$@", "@")).replaceAll("X".repeat(20)));
+                PARTIAL_REFERENCE.matcher(withoutPassword).replaceAll("X".repeat(20)));
     }
 
     private static String placeholder(int index) {

@@ -50,6 +50,13 @@ class SecretExtractorTest {
             LONGER   | a password=amber7walnut-hunter2    | replace(var.web_longer,
             BANG     | a password=amber7walnut!hunter2    | replace(var.web_bang,
             TWO      | a token=amber7walnutamber7walnut:x | replace(var.web_two,
+            AT       | a password=amber7walnut@hunter2    | replace(var.web_at,
+            COLON    | a password:amber7walnut@hunter2    | replace(var.web_colon,
+            URL      | pg://ann:amber7walnut@hunter2@db   | replace(var.web_url,
+            QUOTED   | a token="amber7walnut hunter2"     | replace(var.web_quoted,
+            WHOLE    | a token="amber7walnut" b           | "a token=\\"${random_password.db.result}\\" b"
+            MAIL     | smtp://a@b:amber7walnut@h?to=c@d   | "smtp://a@b:${random_password.db.result}@h?to=c@d"
+            MYSQL    | ann:amber7walnut@tcp(db)/a         | "ann:${random_password.db.result}@tcp(db)/a"
             AUTH     | Bearer amber7walnut.ab1            | replace(var.web_auth,
             AFTER    | https://amber7walnut-hunter22@h    | replace(var.web_after,
             BEFORE   | https://hunter22-amber7walnut@h    | replace(var.web_before,
