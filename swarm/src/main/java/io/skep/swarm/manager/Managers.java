@@ -181,7 +181,7 @@ public final class Managers {
         TreeMap<Address, String> unavailable = new TreeMap<>();
         NavigableSet<Address> stored = storedManagers(context);
         context.cache().get(Successor.class).ifPresent(successor -> stored.add(successor.host()));
-        List<Address> hosts = new ArrayList<>(candidateHosts(context, stored));
+        List<Address> hosts = new ArrayList<>(newestFirst(context, candidateHosts(context, stored)));
         Collection<Address> authoritative = stored.isEmpty() ? List.copyOf(hosts) : stored;
         for (int index = 0; index < hosts.size(); index++) {
             Address host = hosts.get(index);
@@ -302,7 +302,10 @@ public final class Managers {
         throw lastError;
     }
 
-    /** An older engine neither shows nor keeps the fields of a newer one, so an update through it would erase them. */
+    /**
+     * An older engine neither shows nor keeps the fields of a newer one. An update through it would erase them, and a plan
+     * would miss what an apply has written.
+     */
     private static List<Address> newestFirst(ReadContext context, Collection<Address> hosts) {
         return hosts.stream()
                 .sorted(Comparator.comparing((Address host) ->

@@ -83,13 +83,15 @@ class ManagersTest {
     }
 
     @Test
-    void changes_go_to_the_newest_engine_that_responds() throws Exception {
+    void reads_and_changes_go_to_the_newest_engine_that_responds() throws Exception {
         Map.of("a", "1.45", "b", "1.51", "c", "1.55")
                 .forEach((host, api) -> fleet.context.addOutputs(
                         Fleet.node(host).engine(), Entries.NONE.with("api_version", Values.text(api))));
 
         assertThat(Managers.execute(fleet.context, EngineApi::host)).isEqualTo("c");
+        assertThat(Managers.require(context).orElseThrow().host().label()).isEqualTo("c");
         fleet.engine("c").silence();
+        assertThat(Managers.require(context).orElseThrow().host().label()).isEqualTo("b");
         assertThat(Managers.execute(fleet.context, EngineApi::host)).isEqualTo("b");
     }
 
