@@ -12,7 +12,6 @@ import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
-import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
@@ -206,7 +205,7 @@ public final class EngineSteps {
     /**
      * Returns the version that an upgrade can roll back to. That is the version in the state if an interrupted run may
      * already have installed the new one, and otherwise the running version. Returns an empty string if that version
-     * satisfies the desired one. Without a desired version, only a new archive is an upgrade.
+     * satisfies the desired one, unless the engine gets another source, archive or bundle.
      */
     private static String rollbackVersion(PlanContext context, Change.Update update) {
         Address address = update.address();
@@ -220,13 +219,14 @@ public final class EngineSteps {
         Optional<String> runningVersion =
                 EngineSpec.of(update.before()).running() ? outputs.version() : Optional.empty();
         EngineSpec after = EngineSpec.of(update.after());
-        boolean switchesArchive = after.comesFrom(EngineSource.ARCHIVE)
-                && (interruptedVersion.isPresent() || EngineType.installsSoftware(update));
+        boolean resumesFile = interruptedVersion.isPresent()
+                && (after.comesFrom(EngineSource.ARCHIVE) || after.comesFrom(EngineSource.BUNDLE));
+        boolean switchesOrigin = update.differences().stream()
+                .map(EngineSteps::topLevelAttribute)
+                .anyMatch(name -> partOf(name) == EnginePart.BINARIES && !name.equals(EngineSpec.VERSION));
         return interruptedVersion
                 .or(() -> runningVersion)
-                .filter(candidate -> after.version()
-                        .map(desired -> !EngineVersion.matches(desired, candidate))
-                        .orElse(switchesArchive))
+                .filter(candidate -> resumesFile || switchesOrigin || !after.allowsVersion(candidate))
                 .orElse("");
     }
 

@@ -21,6 +21,7 @@ import io.skep.provision.engine.step.UpdateDockerGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,19 +140,26 @@ class EngineTypeTest {
                         new ConfigureEngine(ENGINE, desired, Entries.NONE));
     }
 
-    @Test
-    void a_new_archive_can_be_rolled_back_without_a_version() {
+    @ParameterizedTest
+    @CsvSource({
+        "archive, archive.sha256,",
+        "archive, archive.sha256, 28",
+        "bundle,  bundle.sha256,",
+        "docker,  source,",
+    })
+    void other_software_can_be_rolled_back_without_a_new_version(String source, String path, @Nullable String version) {
         Entries desired = Entries.NONE
-                .with("source", Values.text("archive"))
+                .with("source", Values.text(source))
+                .with("version", version == null ? Value.NOTHING : Values.text(version))
                 .with("running", Values.bool(true))
                 .with("on_failure", Values.text("rollback"));
-        Difference archive = new Difference("archive.sha256", Values.text("a"), Values.text("b"), false);
+        Difference software = new Difference(path, Values.text("a"), Values.text("b"), false);
         Difference label = new Difference("labels", Values.text("a"), Values.text("b"), false);
         StubPlanContext context = new StubPlanContext()
                 .withObserved(
                         ENGINE, new Observed.Present(desired, Entries.NONE.with("version", Values.text("28.5.2"))));
 
-        assertThat(type.updateSteps(new Change.Update(ENGINE, desired, desired, List.of(archive)), context))
+        assertThat(type.updateSteps(new Change.Update(ENGINE, desired, desired, List.of(software)), context))
                 .containsExactly(new InstallEngine(ENGINE, desired, "", "28.5.2"));
         assertThat(type.updateSteps(new Change.Update(ENGINE, desired, desired, List.of(label)), context))
                 .containsExactly(new ConfigureEngine(ENGINE, desired, Entries.NONE));

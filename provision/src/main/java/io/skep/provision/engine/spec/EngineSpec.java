@@ -283,6 +283,12 @@ public record EngineSpec(
         return source.equals(Optional.of(candidate));
     }
 
+    /** Returns whether an engine's version satisfies the spec, as any does if the spec names none. */
+    public boolean allowsVersion(String actual) {
+        return version.map(constraint -> EngineVersion.matches(constraint, actual))
+                .orElse(true);
+    }
+
     /** Returns whether the spec sets {@code rootless}, even if the value is not known yet. */
     public boolean isRootless() {
         return !(rootless instanceof Nothing);

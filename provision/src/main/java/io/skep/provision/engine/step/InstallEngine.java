@@ -101,7 +101,10 @@ public record InstallEngine(
             HostFacts.invalidate(host.connection());
             after = host.snapshot().status();
         }
-        boolean canRollBack = !previousVersion.isEmpty() && desired.rollsBack();
+        // A rollback selects by version, so it would only install another build of the previous version again.
+        boolean isSameVersion =
+                desired.allowsVersion(previousVersion) && EngineVersion.matches(previousVersion, after.binaryVersion());
+        boolean canRollBack = !previousVersion.isEmpty() && desired.rollsBack() && !isSameVersion;
         // An existing engine that was not running may need the settings from the next step before it can start.
         if (!before.installed()
                 || canRollBack
@@ -128,9 +131,7 @@ public record InstallEngine(
             throws RemoteException, InterruptedException {
         return !status.installed()
                 || status.installIncomplete()
-                || desired.version()
-                        .filter(constraint -> !EngineVersion.matches(constraint, status.binaryVersion()))
-                        .isPresent()
+                || !desired.allowsVersion(status.binaryVersion())
                 || needsReplacement(host, desired);
     }
 
@@ -348,10 +349,13 @@ public record InstallEngine(
             checkDataPreserved(nextVersion);
         }
 
-        /** The next version first starts with the current {@code daemon.json}, even if the plan also removes a key. */
+        /**
+         * The next version first starts with the current {@code daemon.json}, even if the plan also removes a key. An engine
+         * that is down is the exception: it gets its settings first, and the downgrade may be its only repair.
+         */
         private void checkSettingsAccepted(Optional<String> nextVersion) throws RemoteException, InterruptedException {
             Optional<String> olderVersion = nextVersion.filter(Topic.NEW_KEYS::excludes);
-            if (olderVersion.isEmpty() || !Topic.NEW_KEYS.covers(status.binaryVersion())) {
+            if (olderVersion.isEmpty() || !status.isOperational() || !Topic.NEW_KEYS.covers(status.binaryVersion())) {
                 return;
             }
             List<String> keys = DaemonKeys.NEW_IN_29.stream()

@@ -63,6 +63,16 @@ class ImageStoreTest {
     }
 
     @Test
+    void allows_the_downgrade_of_an_engine_that_is_down_whatever_its_settings() throws Exception {
+        FakeEngineHost engine = FakeEngineHost.runningVersion("29.0.2").stopped();
+        engine.host.file(EngineFiles.DAEMON_JSON, "{\"min-api-version\": \"1.24\"}");
+
+        install(engine, OLDER);
+
+        assertThat(engine.host.changes()).anyMatch(line -> line.contains("docker.io=20.10.24"));
+    }
+
+    @Test
     void allows_a_downgrade_if_nothing_is_lost() throws Exception {
         FakeEngineHost empty = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(0);
         FakeEngineHost upgraded = FakeEngineHost.runningVersion("29.0.2");

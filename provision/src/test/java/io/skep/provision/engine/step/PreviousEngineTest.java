@@ -7,12 +7,14 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.FakeEngineHost;
+import io.skep.provision.engine.installer.binaries.BinaryArchive;
 import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.util.Map;
@@ -139,6 +141,29 @@ class PreviousEngineTest {
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll("did not rejoin its swarm; its swarm state is error", "rolled back to");
         assertThat(engine.currentVersion()).isEqualTo(OLD);
+    }
+
+    @Test
+    void claims_no_rollback_from_another_build_of_the_same_version() {
+        FakeEngineHost engine = FakeEngineHost.runningVersion(OLD).inSwarm();
+        String directory = BinaryArchive.VERSIONS_DIRECTORY + "/" + "ab".repeat(8);
+        Entries archive = ROLLBACK.with("version", Value.NOTHING)
+                .with("source", Values.text("archive"))
+                .with("archive", Values.textEntries(Map.of("url", "http://m/d.tgz", "sha256", "ab".repeat(32))));
+        engine.host
+                .stub("test -L", 0, "")
+                .stub("= " + directory + " ]", 1, "")
+                .stub("tar -xzf", 0, "")
+                .stub("for folder in", 0, directory + " " + OLD + "\n")
+                .stub("echo using Docker Engine", () -> {
+                    engine.inSwarm("error");
+                    return new CommandResult(0, "", "");
+                });
+
+        assertThatThrownBy(() -> install(engine, archive, "node.alpha"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("did not rejoin its swarm")
+                .hasMessageNotContaining("roll");
     }
 
     @Test
