@@ -10,6 +10,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineService;
 import io.skep.provision.engine.daemon.EngineSnapshot;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -47,6 +48,20 @@ public record ConfigureEngine(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
+        try {
+            return configure(context);
+        } catch (UserError e) {
+            // Settings that were meant for a new version fail after its rollback, and must not hide the reason for
+            // that.
+            String rollback =
+                    EngineOutputs.of(context.outputs(address)).rollbackReason().orElse("");
+            throw rollback.isEmpty()
+                    ? e
+                    : new UserError(rollback + ". Then the settings failed too: " + e.getMessage(), e);
+        }
+    }
+
+    private Entries configure(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         Entries resolved = context.resolve(spec);
         EngineSpec desired = EngineSpec.of(resolved);

@@ -8,6 +8,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineOutputs;
@@ -69,6 +70,19 @@ class PreviousEngineTest {
                 .hasValueSatisfying(
                         reason -> assertThat(reason).contains("no such device", "rolled back to Docker Engine " + OLD));
         assertThat(Values.textOf(outputs, "version")).hasValue(OLD);
+    }
+
+    @Test
+    void settings_that_fail_after_a_rollback_do_not_hide_its_reason() throws Exception {
+        FakeEngineHost engine = upgradableEngine();
+        breakNewVersion(engine);
+        FakeHostContext context = new FakeHostContext(Path.of("/nowhere")).withHost("alpha", engine.host);
+        context.setObserved(ENGINE, new Observed.Present(ROLLBACK, install(engine, ROLLBACK, "node.alpha")));
+        engine.host.stub(EngineService.VALIDATE.line(), 1, "unknown key min-api-version");
+        Entries spec = ROLLBACK.with("options", Values.textEntries(Map.of("min-api-version", "1.24")));
+
+        assertThatThrownBy(() -> new ConfigureEngine(ENGINE, spec, Entries.NONE).run(context))
+                .hasMessageContainingAll("no such device", "rolled back to", "unknown key min-api-version");
     }
 
     @Test

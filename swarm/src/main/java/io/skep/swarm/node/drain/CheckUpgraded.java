@@ -54,7 +54,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
         String reason = NodeEngine.of(context.outputs(address.engine())).heldBack();
         if (!reason.isEmpty()) {
             throw new UserError(
-                    reason + ". The node accepts tasks again. The upgrade has stopped",
+                    reason.replaceFirst("\\.$", "") + ". The node accepts tasks again. The upgrade has stopped",
                     NextStep.manual("Fix the cause, or set the previous version in the topology."));
         }
         String id = NodeDocument.requiredId(context, address);

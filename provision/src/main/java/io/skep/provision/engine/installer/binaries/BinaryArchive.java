@@ -107,11 +107,14 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
                 """.formatted(installDirectory(), archive.fetchAndVerifyScript(archivePath())));
     }
 
-    /** Lists the versions of all extracted archives, starting with the requested one. */
+    /**
+     * Lists the versions of all extracted archives, starting with the requested one. Next is the one that was replaced
+     * last, which {@link #install} touches, so that a rollback does not select a broken build of the same version.
+     */
     @Override
     public Command listVersions() {
         return Command.readOnly("sh", "-c", """
-                for folder in %s %s/????????????????; do
+                for folder in %s $(ls -dt %s/???????????????? 2> /dev/null); do
                   [ -L "$folder" ] || [ ! -x "$folder/dockerd" ] || echo "$folder $("$folder/dockerd" --version | sed 's/.*version \\([^ ,]*\\).*/\\1/')"
                 done
                 """.formatted(installDirectory(), VERSIONS_DIRECTORY));
@@ -158,6 +161,7 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
                 echo using Docker Engine %5$s in %2$s
                 set -e
                 exec 2>&1
+                touch -c %1$s
                 ln -sfn %2$s %1$s.new
                 mv -T %1$s.new %1$s
                 printf '%%s' %3$s > /etc/systemd/system/docker.socket

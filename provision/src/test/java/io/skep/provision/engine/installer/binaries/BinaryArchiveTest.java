@@ -55,6 +55,16 @@ class BinaryArchiveTest {
     }
 
     @Test
+    void of_two_builds_of_a_version_a_rollback_selects_the_one_that_was_replaced_last() {
+        assertThat(FROM_URL.install(Optional.empty(), LISTING).line())
+                .containsSubsequence("touch -c /usr/local/libexec/skep-docker/current", "ln -sfn " + DIRECTORY);
+        assertThat(FROM_URL.listVersions().line()).contains("ls -dt /usr/local/libexec/skep-docker/");
+        assertThat(FROM_URL.install(Optional.of("27.5.1"), LISTING + "/older 27.5.1\n")
+                        .line())
+                .contains("ln -sfn " + PREVIOUS_DIRECTORY + " ");
+    }
+
+    @Test
     void units_start_the_active_binaries_and_foreign_binaries_are_not_overwritten() {
         assertThat(FROM_URL.install(Optional.empty(), LISTING).line())
                 .contains(
