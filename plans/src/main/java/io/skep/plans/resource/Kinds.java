@@ -23,6 +23,7 @@ public final class Kinds {
     public static final String NODE = "node";
     public static final String LEGACY_SWARM = "legacy_swarm";
     public static final String NETWORK = "network";
+    public static final String CONFIG_NETWORK = "config_network";
     public static final String VOLUME = "volume";
     public static final String BACKUP = "backup";
 
@@ -51,7 +52,7 @@ public final class Kinds {
     public static final String RESOURCE = "resource";
 
     private static final Set<String> OWN_WITH_UNDERSCORE =
-            Set.of(LEGACY_SWARM, JOB_TIMERS, CLOUD_INIT, "config_network", "firewall_member", "node_images");
+            Set.of(LEGACY_SWARM, JOB_TIMERS, CLOUD_INIT, CONFIG_NETWORK, "firewall_member", "node_images");
 
     private Kinds() {}
 

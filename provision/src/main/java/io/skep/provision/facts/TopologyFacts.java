@@ -67,7 +67,7 @@ public final class TopologyFacts {
         }
     }
 
-    /** A network's spec. */
+    /** The spec of a network or a config network. */
     public record Network(
             @Default("overlay") String driver,
             Optional<Long> mtu,
@@ -75,6 +75,8 @@ public final class TopologyFacts {
             boolean ingress,
             boolean encrypted,
             Optional<String> subnet,
+            Value gateway,
+            Map<String, String> options,
             @Named("pool") List<Pool> pools) {
         private static final SpecReader<Network> READER = SpecReader.of(Network.class);
 
@@ -90,15 +92,35 @@ public final class TopologyFacts {
             return Stream.concat(subnet.stream(), pools.stream().map(Pool::subnet))
                     .anyMatch(text -> text.contains(":"));
         }
+
+        /** Returns whether it is a macvlan or layer 2 ipvlan network, and has a subnet that names no gateway. */
+        public boolean lacksExternalGateway() {
+            return options.containsKey("parent")
+                    && !options.getOrDefault("ipvlan_mode", "").startsWith("l3")
+                    && Stream.concat(
+                                    subnet.stream().map(_ -> gateway),
+                                    pools.stream().map(Pool::gateway))
+                            .anyMatch(Value.NOTHING::equals);
+        }
     }
 
     /** A network's {@code pool} block. */
-    public record Pool(String subnet) {}
+    public record Pool(String subnet, Value gateway) {}
+
+    /** The {@code log} block of a service or the swarm. */
+    public record Log(Entries options) {
+        private static final SpecReader<Log> READER = SpecReader.of(Log.class);
+
+        public static Log in(Entries spec) {
+            return READER.read(spec.get("log") instanceof Entries log ? log : Entries.NONE);
+        }
+    }
 
     /** A service's spec. */
     public record Service(
             @Named("mount") List<Mount> mounts,
-            @Named("port") List<Port> ports) {
+            @Named("port") List<Port> ports,
+            Entries sysctls) {
         private static final SpecReader<Service> READER = SpecReader.of(Service.class);
 
         public record Mount(String source) {}
@@ -112,6 +134,10 @@ public final class TopologyFacts {
         /** Returns whether it mounts the engine's socket, or the directory that holds it. */
         public boolean mountsEngineSocket() {
             return mounts.stream().anyMatch(mount -> mount.source().matches("(/var)?/run(/|/docker\\.sock)?"));
+        }
+
+        public boolean setsInterfaceSysctl() {
+            return sysctls.entries().keySet().stream().anyMatch(key -> key.matches("net\\.\\w+\\.\\w+\\.eth\\d+\\..+"));
         }
 
         public boolean usesRoutingMesh() {

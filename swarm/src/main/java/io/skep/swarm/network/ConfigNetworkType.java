@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * networks refer to with {@code config_from}. If it is changed outside skep on one host, it is recreated on that host.
  */
 public final class ConfigNetworkType implements ResourceType, Rehearsable {
-    static final String KIND = "config_network";
+    static final String KIND = Kinds.CONFIG_NETWORK;
 
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {

@@ -135,4 +135,65 @@ class VersionWarningsTest {
         fleet.edit("fd00:8", "fd00:9");
         assertThat(fleet.runSuccessfully("plan")).contains(warning);
     }
+
+    @Test
+    void an_upgrade_names_the_services_that_would_not_start_even_if_the_same_plan_corrects_them() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                service "tuned" {
+                  image   = "app:1"
+                  sysctls = { "net.ipv4.conf.eth0.rp_filter" = "2" }
+                }
+                service "logged" {
+                  image   = "app:1"
+                  sysctls = { "net.ipv4.conf.all.rp_filter" = "2" }
+                  log {
+                    driver  = "fluentd"
+                    options = { fluentd-async-connect = "true" }
+                  }
+                }
+                """);
+        String[] warnings = {
+            "puts service.tuned on Docker Engine 26.0.0, 28 or later",
+            "puts service.logged on Docker Engine 28 or later"
+        };
+        fleet.edit("27.5", "28.5");
+        assertThat(fleet.runSuccessfully("plan")).contains(warnings);
+
+        fleet.edit("eth0", "all");
+        fleet.edit("async-connect", "async");
+        assertThat(fleet.runSuccessfully("plan")).contains(warnings);
+
+        fleet.edit("28.5", "27.5");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("27.5", "28.5");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("This plan puts");
+    }
+
+    @Test
+    void a_config_network_without_a_gateway_gets_a_warning_if_it_or_29_is_new() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                config_network "lan" {
+                  subnet  = "192.168.7.0/24"
+                  options = { parent = "eth1" }
+                }
+                config_network "routed" {
+                  subnet  = "192.168.8.0/24"
+                  options = { parent = "eth2", ipvlan_mode = "l3" }
+                }
+                config_network "complete" {
+                  pool {
+                    subnet  = "192.168.9.0/24"
+                    gateway = "192.168.9.1"
+                  }
+                  options = { parent = "eth3" }
+                }
+                """);
+        String warning = "This plan puts config_network.lan on Docker Engine 29 or later";
+        fleet.edit("27.5", "29.0");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains(warning);
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("without a gateway");
+
+        fleet.edit("192.168.7", "192.168.6");
+        assertThat(fleet.runSuccessfully("plan")).contains(warning);
+    }
 }

@@ -6,10 +6,12 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineVersion;
 import io.skep.provision.engine.spec.VersionNote;
+import io.skep.provision.facts.TopologyFacts.Log;
 import io.skep.provision.facts.TopologyFacts.Network;
 import io.skep.provision.facts.TopologyFacts.Service;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the {@link VersionNote}s that concern a plan, by the versions that run and that will run. */
 public final class VersionWarnings implements PlanCheck {
@@ -67,8 +70,27 @@ public final class VersionWarnings implements PlanCheck {
                             EngineMove.hasDockersPackages(engine.spec()) && entersWithout(engine, "default-ulimits"));
                 case SOCKET_CLIENTS -> socketClients();
                 case ENCRYPTION -> encryption();
-                case IPV6_OVERLAY -> ipv6Overlays();
-                case CONTAINERD_STORE, NEW_KEYS, SWARM_NFTABLES -> Optional.empty();
+                case IPV6_OVERLAY ->
+                    incompatible(
+                            "Overlay network with an IPv6 subnet",
+                            spec -> Network.of(spec).isOverlay()
+                                    && Network.of(spec).hasIpv6Subnet(),
+                            Kinds.NETWORK);
+                case IMPLICIT_GATEWAY ->
+                    incompatible(
+                            "Network without a gateway",
+                            spec -> Network.of(spec).lacksExternalGateway(),
+                            Kinds.CONFIG_NETWORK);
+                case INTERFACE_SYSCTLS ->
+                    incompatible(
+                            "Sysctl for one interface", spec -> Service.of(spec).setsInterfaceSysctl(), Kinds.SERVICE);
+                case FLUENTD_ASYNC_CONNECT ->
+                    incompatible(
+                            "Removed log option",
+                            spec -> Log.in(spec).options().entries().containsKey("fluentd-async-connect"),
+                            Kinds.SERVICE,
+                            Kinds.SWARM);
+                case CONTAINERD_STORE, REFUSED_KEYS, SWARM_NFTABLES -> Optional.empty();
             };
         }
 
@@ -109,17 +131,26 @@ public final class VersionWarnings implements PlanCheck {
                     : Optional.empty();
         }
 
-        private Optional<Diagnostic> ipv6Overlays() {
-            // A leader allocates the existing networks again when it starts.
+        /**
+         * Warns of the resources that do not work on the note's versions, if they or the versions are new. An upgrade
+         * comes before the other changes of its plan, so it also meets the resources as they were.
+         */
+        private Optional<Diagnostic> incompatible(String summary, Predicate<Entries> test, String... kinds) {
+            if (engines.stream().noneMatch(node -> node.inSwarm() && note.covers(node.after()))) {
+                return Optional.empty();
+            }
             boolean crosses = engines.stream().anyMatch(node -> node.inSwarm() && receives(node) && enters(node));
-            List<Address> networks = networks(network -> network.isOverlay() && network.hasIpv6Subnet()).stream()
-                    .filter(network -> crosses || isCreated(network))
+            List<Address> concerned = Stream.of(kinds)
+                    .flatMap(kind -> context.addresses(kind).stream())
+                    .filter(address -> context.spec(address).filter(test).isPresent()
+                            ? crosses || isCreated(address)
+                            : crosses
+                                    && context.observed(address) instanceof Observed.Present present
+                                    && test.test(present.values()))
                     .toList();
-            return !networks.isEmpty() && engines.stream().anyMatch(node -> node.inSwarm() && note.covers(node.after()))
-                    ? warning(
-                            "Overlay network with an IPv6 subnet",
-                            "This plan puts " + names(networks) + " on " + versions() + ", with which")
-                    : Optional.empty();
+            return concerned.isEmpty()
+                    ? Optional.empty()
+                    : warning(summary, "This plan puts " + names(concerned) + " on " + versions() + ", with which");
         }
 
         private boolean receives(EngineMove engine) {

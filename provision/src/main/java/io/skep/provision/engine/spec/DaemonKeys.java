@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The top-level keys that {@code daemon.json} accepts in any of Docker Engine 19.03 to 29. The installed dockerd is the authority; this list
@@ -28,10 +29,6 @@ public final class DaemonKeys {
             userland-proxy-path userns-remap
             """.strip().split("\\s+"));
 
-    /** The keys with which an engine before 29 does not start. */
-    public static final List<String> NEW_IN_29 =
-            List.of("bridge-accept-fwmark", "firewall-backend", "min-api-version", "nri-opts");
-
     private static final Map<String, String> SHORT_FLAGS = Map.ofEntries(
             Map.entry("b", "bridge"),
             Map.entry("D", "debug"),
@@ -47,6 +44,15 @@ public final class DaemonKeys {
             Pattern.compile("(?i)token|passw|secret|credential|api.?key|://[^/\\s]*@");
 
     private DaemonKeys() {}
+
+    /** Returns the keys that one version accepts, and with which the next does not start. A nested key has dots. */
+    public static List<String> refusedAfterChange(String current, String next) {
+        return VersionNote.all().stream()
+                .filter(note -> note.topic() == VersionNote.Topic.REFUSED_KEYS)
+                .filter(note -> note.covers(next) && !note.covers(current))
+                .flatMap(note -> Stream.of(note.effect().split(", ", -1)))
+                .toList();
+    }
 
     /** Returns the key that is equivalent to a dockerd flag, such as {@code labels} for {@code --label}. */
     public static String ofFlag(String flag) {

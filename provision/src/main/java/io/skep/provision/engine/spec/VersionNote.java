@@ -30,6 +30,12 @@ public record VersionNote(
         ROUTING_MESH,
         /** If a plan creates an overlay network with an IPv6 subnet, or brings these versions to a swarm that has one. */
         IPV6_OVERLAY,
+        /** Like an IPv6 overlay, for a service that sets a sysctl for one network interface. */
+        INTERFACE_SYSCTLS,
+        /** Like an IPv6 overlay, for a service or a swarm with that log option. */
+        FLUENTD_ASYNC_CONNECT,
+        /** Like an IPv6 overlay, for a config network that has a parent interface and no gateway. */
+        IMPLICIT_GATEWAY,
         /** If some nodes have these versions and others do not, and a network is encrypted. */
         ENCRYPTION,
         /** If a plan enters these versions, and services mount the engine's socket. */
@@ -38,8 +44,8 @@ public record VersionNote(
         OPEN_FILES,
         /** For {@code data_root}, and before a downgrade. */
         CONTAINERD_STORE,
-        /** For {@link DaemonKeys#NEW_IN_29}, before a downgrade. */
-        NEW_KEYS,
+        /** For {@link DaemonKeys#refusedAfterChange}, before another version is installed. */
+        REFUSED_KEYS,
         /** For {@link FirewallBackend}. */
         SWARM_NFTABLES;
 

@@ -26,6 +26,7 @@ import io.skep.provision.engine.spec.VersionNote.Topic;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Installs the desired engine version on a host and ensures that it runs. On a first installation the settings are
@@ -88,7 +89,7 @@ public record InstallEngine(
                         currentFiles);
             }
             try {
-                install(new DowngradeCheck(host, before, desired), installer, facts, version);
+                install(new VersionChangeCheck(host, before, desired), installer, facts, version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -155,20 +156,20 @@ public record InstallEngine(
         checkOrigin(host, installer, status, desired);
         uploadFile(host, installer);
         Optional<String> version = desired.version();
-        DowngradeCheck downgrade = new DowngradeCheck(host, status, desired);
+        VersionChangeCheck versionChange = new VersionChangeCheck(host, status, desired);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
                 cached.deliverFromCache(host, "share");
                 if (cached.tryDownload(host, "download").isEmpty()) {
-                    downgrade.check(cached.versionToInstall());
+                    versionChange.check(cached.versionToInstall());
                     return;
                 }
             }
         }
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
-        downgrade.check(updated.versionToInstall());
+        versionChange.check(updated.versionToInstall());
         updated.deliverFromCache(host, "share-anew");
         Optional<String> failure = updated.tryDownload(host, "download-again");
         if (failure.isPresent()) {
@@ -234,14 +235,14 @@ public record InstallEngine(
     }
 
     private static void install(
-            DowngradeCheck downgrade, EngineInstaller installer, HostFacts facts, Optional<String> version)
+            VersionChangeCheck versionChange, EngineInstaller installer, HostFacts facts, Optional<String> version)
             throws RemoteException, InterruptedException {
-        EngineHost host = downgrade.host();
+        EngineHost host = versionChange.host();
         uploadFile(host, installer);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
-                downgrade.check(cached.versionToInstall());
+                versionChange.check(cached.versionToInstall());
                 cached.deliverFromCache(host, "share");
                 if (runDetached(host, "install", cached.installCommand()).isSuccess()) {
                     return;
@@ -251,7 +252,7 @@ public record InstallEngine(
         // The package index can be less than a day old and still be out of date.
         AvailableVersions updated = AvailableVersions.query(host, installer, facts, version, true);
         updated.checkAvailable(host.name());
-        downgrade.check(updated.versionToInstall());
+        versionChange.check(updated.versionToInstall());
         updated.deliverFromCache(host, "share-anew");
         CommandResult result = runDetached(host, "install-anew", updated.installCommand());
         if (!result.isSuccess()) {
@@ -332,14 +333,14 @@ public record InstallEngine(
     }
 
     /**
-     * Guards against a downgrade after which the engine would not start, or would hide its images and containers. An engine first installed with version
-     * 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
+     * Guards against a change of version after which the engine would not start, or would hide its images and containers.
+     * An engine first installed with version 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
      * Otherwise it starts empty, although nothing is deleted.
      *
      * @param status the engine's status before the installation; an engine that does not respond cannot be checked
      * @param spec the engine's resolved spec
      */
-    private record DowngradeCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
+    private record VersionChangeCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
 
         private static final String FEATURES = "features";
         private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
@@ -351,21 +352,22 @@ public record InstallEngine(
 
         /**
          * The next version first starts with the current {@code daemon.json}, even if the plan also removes a key. An engine
-         * that is down is the exception: it gets its settings first, and the downgrade may be its only repair.
+         * that is down is the exception: it gets its settings first, and another version may be its only repair.
          */
         private void checkSettingsAccepted(Optional<String> nextVersion) throws RemoteException, InterruptedException {
-            Optional<String> olderVersion = nextVersion.filter(Topic.NEW_KEYS::excludes);
-            if (olderVersion.isEmpty() || !status.isOperational() || !Topic.NEW_KEYS.covers(status.binaryVersion())) {
+            List<String> refused = DaemonKeys.refusedAfterChange(status.binaryVersion(), nextVersion.orElse(""));
+            if (refused.isEmpty() || !status.isOperational()) {
                 return;
             }
-            List<String> keys = DaemonKeys.NEW_IN_29.stream()
-                    .filter(host.readFiles().daemonJson()::has)
+            JsonNode settings = host.readFiles().daemonJson();
+            List<String> keys = refused.stream()
+                    .filter(key -> !settings.at("/" + key.replace('.', '/')).isMissingNode())
                     .toList();
             if (!keys.isEmpty()) {
-                throw new UserError(host.name() + ": Docker Engine " + olderVersion.get() + " would not start, because"
-                        + " it does not know " + String.join(", ", keys) + " in " + EngineFiles.DAEMON_JSON
-                        + ". Keep the current version, remove that from options or from the file, and apply. Then"
-                        + " change the version");
+                throw new UserError(host.name() + ": Docker Engine " + nextVersion.orElseThrow()
+                        + " would not start, because it does not know " + String.join(", ", keys) + " in "
+                        + EngineFiles.DAEMON_JSON + ". Keep the current version, remove that from the engine block or"
+                        + " from the file, and apply. Then change the version");
             }
         }
 

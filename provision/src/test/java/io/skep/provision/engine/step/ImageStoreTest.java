@@ -73,6 +73,19 @@ class ImageStoreTest {
     }
 
     @Test
+    void refuses_an_upgrade_to_an_engine_that_no_longer_knows_the_hosts_settings() {
+        FakeEngineHost engine = FakeEngineHost.runningVersion("26.1.5");
+        engine.host.stub("apt-cache madison", 0, " docker.io | 28.5.2-1 | http://m sid/main amd64 Packages\n");
+        engine.host.file(EngineFiles.DAEMON_JSON, """
+                {"api-cors-header": "*", "log-opts": {"fluentd-async-connect": "true", "tag": "a"}}""");
+
+        assertThatThrownBy(() -> install(engine, OLDER.with("version", Values.text("28.5"))))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("does not know api-cors-header, log-opts.fluentd-async-connect in");
+        assertThat(engine.currentVersion()).isEqualTo("26.1.5");
+    }
+
+    @Test
     void allows_a_downgrade_if_nothing_is_lost() throws Exception {
         FakeEngineHost empty = FakeEngineHost.runningVersion("29.0.2").withContainerdImages(0);
         FakeEngineHost upgraded = FakeEngineHost.runningVersion("29.0.2");
