@@ -7,6 +7,7 @@ import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,10 +24,18 @@ class EnginePreflightTest extends FleetFixture {
     private static final List<String> HOSTS = List.of("a", "b", "c");
 
     private final AtomicInteger restarts = new AtomicInteger();
+    private final AtomicBoolean breaksNextRestart = new AtomicBoolean();
 
     @Override
     Fate fate() {
-        return beforeEachCall((_, action) -> restarts.addAndGet(action.contains("systemctl restart docker") ? 1 : 0));
+        return beforeEachCall((_, action) -> {
+            if (action.contains("systemctl restart docker")) {
+                restarts.incrementAndGet();
+                if (breaksNextRestart.getAndSet(false)) {
+                    world.write("b", DAEMON_JSON, "{");
+                }
+            }
+        });
     }
 
     @BeforeEach
@@ -108,6 +117,19 @@ class EnginePreflightTest extends FleetFixture {
         assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON_JSON))).isEqualTo(before);
         assertThat(skep.run("status").out()).doesNotContain("drain");
         assertThat(skep.run("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
+    }
+
+    @Test
+    void a_stopped_new_engine_is_not_asked_about_its_settings_if_it_can_be_rolled_back() throws Exception {
+        breaksNextRestart.set(true);
+        writeTopology("28.5", "");
+        expect(6, "apply", "-auto-approve");
+        // The simulated dockerd rejects this when it validates, but starts with it.
+        world.write("b", DAEMON_JSON, "{\"no-such-key\": true}");
+        expect(8, "apply", "-auto-approve");
+
+        writeTopology("28.5", "on_failure = \"rollback\"");
+        succeed("apply", "-auto-approve");
     }
 
     private void assertRefused(RunResult result, String reason) {

@@ -164,7 +164,7 @@ record EngineCheck(
         }
         if (installs) {
             problems.addAll(validateForUpgrade(host, before, after, desired));
-        } else {
+        } else if (!awaitsRollback(status, desired)) {
             DaemonValidation.findRejection(host.connection(), after.daemonJson())
                     .map(reason -> rejectionProblem(host, reason))
                     .ifPresent(problems::add);
@@ -182,6 +182,15 @@ record EngineCheck(
                 checkLogSettings(host, before.daemonJson(), after.daemonJson()).ifPresent(problems::add);
             }
         }
+    }
+
+    /** An interrupted upgrade may have left a dockerd that rejects everything, which must not prevent its rollback. */
+    private boolean awaitsRollback(EngineStatus status, EngineSpec desired) {
+        return desired.rollsBack()
+                && !status.isOperational()
+                && steps.stream()
+                        .anyMatch(step -> step instanceof InstallEngine install
+                                && !install.previousVersion().isEmpty());
     }
 
     /**
