@@ -22,7 +22,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** A module registry on loopback, with its API under {@code /api}. */
-final class FakeModuleRegistry implements AutoCloseable {
+public final class FakeModuleRegistry implements AutoCloseable {
 
     /** The URL and the {@code Authorization} header of each request. */
     final List<String> requests = new CopyOnWriteArrayList<>();
@@ -33,13 +33,13 @@ final class FakeModuleRegistry implements AutoCloseable {
     private final Map<String, List<String>> versions = new ConcurrentHashMap<>();
     private volatile String token = "";
 
-    FakeModuleRegistry() throws IOException {
+    public FakeModuleRegistry() throws IOException {
         serve("/.well-known/terraform.json", utf8("{\"modules.v1\": \"/api\"}"));
         server.createContext("/", this::answer);
         server.start();
     }
 
-    String host() {
+    public String host() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -52,7 +52,7 @@ final class FakeModuleRegistry implements AutoCloseable {
     }
 
     /** Publishes a zip, at a location relative to the answer. */
-    void publish(String module, String version, Map<String, String> content) throws IOException {
+    public void publish(String module, String version, Map<String, String> content) throws IOException {
         serve("/files/" + module + "/" + version + ".zip", zip(content));
         publishInBody(module, version, "{\"location\": \"/files/" + module + "/" + version + ".zip\"}");
     }

@@ -52,6 +52,15 @@ final class ProjectFixtures {
                 repository = "s3:https://s3.example.org/backups/shop"
                 password   = sensitive(file("token.txt"))
                 schedule   = "0 3 * * *"
+                drill { command = ["test", "-e", "/data"] }
+              }
+            }
+
+            service "db" {
+              image = "postgres:17"
+              mount {
+                source = volume.db.name
+                target = "/data"
               }
             }
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 final class RecordRelease {
     /** The types to record beside those of the earlier releases. */
-    private static final List<String> NEW_TYPES = List.of("io.skep.cli.simulated.SimulatedSkep$RunResult");
+    private static final List<String> NEW_TYPES = List.of();
 
     /** The commands whose JSON output is recorded, with any exit code but 0. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(
@@ -38,6 +38,7 @@ final class RecordRelease {
             "activate -json worker",
             "rebalance -json -auto-approve",
             "volume backup -json db",
+            "volume drill -json db",
             "volume list -json",
             "volume snapshots -json db",
             "history -json",
@@ -74,6 +75,7 @@ final class RecordRelease {
         ArchiveFixtures.write(fixtures, scratch);
         MachineStoreFixture.write(fixtures.resolve("machine"));
         ProviderFixture.write(fixtures.resolve("provider"), scratch);
+        TakeoverFixtures.write(fixtures);
         pack(release, fixtures);
 
         write(release, "json-output", jsonOutput(release.fixture("json", scratch)));

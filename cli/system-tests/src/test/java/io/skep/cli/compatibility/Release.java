@@ -18,6 +18,9 @@ record Release(Path directory) {
     /** The {@code @MethodSource} for the formats that 0.3.0 introduced. */
     static final String SINCE_0_3 = "io.skep.cli.compatibility.Release#sinceThird";
 
+    /** The {@code @MethodSource} for the formats that 0.4.0 introduced. */
+    static final String SINCE_0_4 = "io.skep.cli.compatibility.Release#sinceFourth";
+
     /** The {@code @MethodSource} for a test that needs a fixture, but not that of each release. */
     static final String FIRST = "io.skep.cli.compatibility.Release#first";
 
@@ -26,9 +29,11 @@ record Release(Path directory) {
     }
 
     static List<Release> sinceThird() throws IOException, URISyntaxException {
-        return all().stream()
-                .filter(release -> !release.toString().matches("0\\.[12]\\.0"))
-                .toList();
+        return all().stream().skip(2).toList();
+    }
+
+    static List<Release> sinceFourth() throws IOException, URISyntaxException {
+        return all().stream().skip(3).toList();
     }
 
     static List<Release> all() throws IOException, URISyntaxException {

@@ -1,10 +1,12 @@
 package io.skep.cli.compatibility;
 
+import io.skep.cli.FakeModuleRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the four projects of {@code stored.tar.gz} for {@link RecordRelease}. Add new kinds of resources here. */
 final class StoredFixtures {
@@ -36,9 +38,16 @@ final class StoredFixtures {
             swarm { autolock = true }
 
             package "tools" { names = ["jq"] }
-            user "deploy" {
+            package "pinned" {
               hosts = ["host.manager"]
-              sudo  = true
+              names = ["curl"]
+              hold  = true
+            }
+            group "team" { hosts = ["host.manager"] }
+            user "deploy" {
+              hosts  = ["host.manager"]
+              groups = ["team"]
+              sudo   = true
             }
             sysctl "search" {
               hosts  = ["host.manager"]
@@ -68,6 +77,27 @@ final class StoredFixtures {
               content = "name=${self.name}\\n"
               restart = ["agent.service"]
             }
+            file "greeting" {
+              hosts  = ["host.manager"]
+              path   = "/etc/motd"
+              absent = true
+            }
+            line "registry" {
+              hosts   = ["host.manager"]
+              path    = "/etc/hosts"
+              content = "192.0.2.7 registry"
+            }
+            link "agent" {
+              hosts  = ["host.manager"]
+              path   = "/etc/agent.link"
+              target = "/etc/agent.conf"
+            }
+            download "tool" {
+              hosts  = ["host.manager"]
+              path   = "/usr/local/bin/tool"
+              url    = "https://example.org/tool-1.2"
+              sha256 = sha256("tool")
+            }
             command "ready" {
               hosts = ["host.manager"]
               check = ["test", "-e", "/etc/ready"]
@@ -81,6 +111,7 @@ final class StoredFixtures {
                 password   = sensitive(file("token.txt"))
                 schedule   = "0 3 * * *"
                 keep       = { daily = 7 }
+                drill { command = ["test", "-e", "/data"] }
               }
             }
 
@@ -108,6 +139,12 @@ final class StoredFixtures {
             stack "shop" { compose = "compose.yaml" }
 
             module "proxy" { source = "git::REPOSITORY" }
+            module "queue" {
+              source  = "team/queue/any"
+              version = "~> 1.0"
+            }
+
+            resource "terraform_data" "release" { input = "one" }
 
             hook "kill" {
               on    = ["after_join"]
@@ -158,7 +195,11 @@ final class StoredFixtures {
         project.write("token.txt", "fixture-token");
         project.write("app/page", "hello\n");
         project.write("app/Dockerfile", "FROM nginx:1.27\nCOPY page /\n");
-        project.run("init");
+        try (FakeModuleRegistry registry = new FakeModuleRegistry()) {
+            registry.publish("team/queue/any", "1.0.0", Map.of("main.hcl", "network \"queue\" {}\n"));
+            project.setEnv("SKEP_MODULE_MIRROR", "http://" + registry.host());
+            project.run("init");
+        }
         return project;
     }
 

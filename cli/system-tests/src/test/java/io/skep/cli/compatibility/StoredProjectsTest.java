@@ -97,6 +97,19 @@ class StoredProjectsTest {
                 .isEqualTo(swarm.at("/services/0/wanted").asInt());
     }
 
+    /** Removing a host's settings reads the undo records that the release left there. */
+    @ParameterizedTest
+    @MethodSource(Release.SINCE_0_3)
+    void host_settings_are_undone(Release release) throws Exception {
+        Project project = release.stored("clear", target);
+
+        project.run("destroy", "-auto-approve", "-target=file.*", "-target=sysctl.*");
+
+        assertThat(project.run("state", "list")).contains("host.manager").doesNotContain("file.", "sysctl.");
+        project.run("apply", "-auto-approve");
+        assertDeployed(release, project);
+    }
+
     @ParameterizedTest
     @MethodSource(Release.SINCE_0_3)
     void the_module_lock_file_selects_the_cached_commit(Release release) throws Exception {
