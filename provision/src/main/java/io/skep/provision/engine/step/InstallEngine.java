@@ -5,6 +5,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -89,7 +90,7 @@ public record InstallEngine(
                         currentFiles);
             }
             try {
-                install(new VersionChangeCheck(host, before, desired), installer, facts, version);
+                install(new VersionChangeCheck(host, snapshot.reader(), before, desired), installer, facts, version);
             } catch (UserError e) {
                 removeInitialSettings(host, before, e);
                 throw e;
@@ -156,7 +157,7 @@ public record InstallEngine(
         checkOrigin(host, installer, status, desired);
         uploadFile(host, installer);
         Optional<String> version = desired.version();
-        VersionChangeCheck versionChange = new VersionChangeCheck(host, status, desired);
+        VersionChangeCheck versionChange = new VersionChangeCheck(host, host.connection(), status, desired);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
             if (cached.isInstallable()) {
@@ -334,13 +335,14 @@ public record InstallEngine(
 
     /**
      * Guards against a change of version after which the engine would not start, or would hide its images and containers.
-     * An engine first installed with version 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
-     * Otherwise it starts empty, although nothing is deleted.
+     * An engine first installed with version 29 or later keeps them in containerd's image store. An older engine uses that
+     * store only if it is configured to. Otherwise it starts empty, although nothing is deleted.
      *
+     * @param files reads the engine's files, from a snapshot if there is one
      * @param status the engine's status before the installation; an engine that does not respond cannot be checked
      * @param spec the engine's resolved spec
      */
-    private record VersionChangeCheck(EngineHost host, EngineStatus status, EngineSpec spec) {
+    private record VersionChangeCheck(EngineHost host, ReadOnlyConnection files, EngineStatus status, EngineSpec spec) {
 
         private static final String FEATURES = "features";
         private static final String SNAPSHOTTER_FEATURE = "containerd-snapshotter";
@@ -359,7 +361,7 @@ public record InstallEngine(
             if (refused.isEmpty() || !status.isOperational()) {
                 return;
             }
-            JsonNode settings = host.readFiles().daemonJson();
+            JsonNode settings = EngineFiles.read(files, host.name()).daemonJson();
             List<String> keys = refused.stream()
                     .filter(key -> !settings.at("/" + key.replace('.', '/')).isMissingNode())
                     .toList();
