@@ -81,7 +81,7 @@ class OtherSystemsTest {
          */
         Map<Integer, Command> syntheticCommands() {
             return switch (this) {
-                case ALPINE -> commandsAt(List.of(10, 12, 51, 53, 102), List.of(23, 66, 80, 92, 111));
+                case ALPINE -> commandsAt(List.of(10, 12, 51, 53, 114), List.of(23, 66, 86, 104, 123));
                 case ROCKY, FEDORA, AMAZON, SUSE, ARCH, UBUNTU, FLATCAR -> Map.of();
             };
         }
