@@ -170,6 +170,24 @@ class VersionWarningsTest {
     }
 
     @Test
+    void an_update_gets_a_warning_only_if_it_adds_a_setting_that_the_running_engines_refuse() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                service "tuned" {
+                  image   = "app:1"
+                  sysctls = { "net.ipv4.conf.all.rp_filter" = "2" }
+                }
+                """);
+        fleet.edit("27.5", "28.5");
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        fleet.edit("conf.all", "conf.eth0");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains("This plan puts service.tuned on");
+
+        fleet.edit("app:1", "app:2");
+        assertThat(fleet.runSuccessfully("plan")).contains("service.tuned").doesNotContain("This plan puts");
+    }
+
+    @Test
     void a_config_network_without_a_gateway_gets_a_warning_if_it_or_29_is_new() throws IOException {
         Fleet fleet = new Fleet(directory, """
                 config_network "lan" {

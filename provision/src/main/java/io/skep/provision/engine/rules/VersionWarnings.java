@@ -143,7 +143,10 @@ public final class VersionWarnings implements PlanCheck {
             List<Address> concerned = Stream.of(kinds)
                     .flatMap(kind -> context.addresses(kind).stream())
                     .filter(address -> context.spec(address).filter(test).isPresent()
-                            ? crosses || isCreated(address)
+                            ? crosses
+                                    || isCreated(address)
+                                    || (context.change(address) instanceof Change.Update update
+                                            && !test.test(update.before()))
                             : crosses
                                     && context.observed(address) instanceof Observed.Present present
                                     && test.test(present.values()))
