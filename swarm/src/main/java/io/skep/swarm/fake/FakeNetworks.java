@@ -60,12 +60,35 @@ final class FakeNetworks {
         if (!network.has("Driver")) {
             network.put("Driver", "overlay");
         }
-        if (network.path("Driver").asString("").equals("overlay") && !allocate(network, ipam)) {
+        if (isNodeLocal(network)) {
+            // Each node allocates such a network itself, and the swarm keeps none of its settings.
+            network.putObject("IPAM").put("Driver", "");
+            network.remove("Options");
+        } else if (network.path("Driver").asString("").equals("overlay") && !allocate(network, ipam)) {
             // An empty driver is the only sign that a swarm accepted a network but could not allocate its addresses.
             network.put("Driver", "");
         }
         String id = store.add(KIND, prefix, network);
         return FakeResponse.created(EngineJson.object().put("ID", id).put("Id", id));
+    }
+
+    private static boolean isNodeLocal(JsonNode network) {
+        return List.of("bridge", "ipvlan", "macvlan")
+                .contains(network.path("Driver").asString(""));
+    }
+
+    /** While a node-local network has a task, which may be on the manager, shows a node's own instance of it. */
+    ObjectNode inspect(ObjectNode network) {
+        if (!isNodeLocal(network) || findTask(FakeStore.idOf(network)).isEmpty()) {
+            return network;
+        }
+        ObjectNode instance = network.deepCopy();
+        instance.putObject("IPAM")
+                .put("Driver", "default")
+                .putArray("Config")
+                .addObject()
+                .put("Subnet", "172.20.0.0/16");
+        return instance;
     }
 
     /** Docker Engine 29 shortens each address, and clears the host bits of a range. */
@@ -113,12 +136,16 @@ final class FakeNetworks {
         }
         return findService(service -> isAttached(service.at("/Spec/TaskTemplate"), id))
                 .map(service -> "service " + service)
-                .or(() -> store.list("tasks").stream()
-                        .filter(task -> FakeTasks.isWanted(task) && !FakeTasks.hasEnded(task))
-                        .filter(task -> isAttached(task.path("Spec"), id))
-                        .map(task -> "task " + FakeStore.idOf(task))
-                        .findFirst())
+                .or(() -> findTask(id).map(task -> "task " + task))
                 .map(user -> FakeResponse.failedPrecondition("network " + id + " is in use by " + user));
+    }
+
+    private Optional<String> findTask(String networkId) {
+        return store.list("tasks").stream()
+                .filter(task -> FakeTasks.isWanted(task) && !FakeTasks.hasEnded(task))
+                .filter(task -> isAttached(task.path("Spec"), networkId))
+                .map(FakeStore::idOf)
+                .findFirst();
     }
 
     private static boolean isAttached(JsonNode template, String id) {

@@ -56,7 +56,7 @@ final class FakeObjects {
             return logs.handle(found, query);
         }
         return switch (method) {
-            case "GET" -> FakeResponse.ok(found);
+            case "GET" -> FakeResponse.ok(kind.equals("networks") ? networks.inspect(found) : found);
             case "DELETE" ->
                 removalError(kind, found, query.getOrDefault("force", "").equals("true"))
                         .orElseGet(() -> remove(kind, found));

@@ -73,7 +73,9 @@ record AddressPool(
             ObjectNode document = ipam.withArray("Config").addObject();
             pool.subnet.ifPresent(text -> document.put("Subnet", text));
             pool.gateway.ifPresent(text -> document.put("Gateway", text));
-            pool.ipRange.ifPresent(text -> document.put("IPRange", text));
+            // Some engines refuse a range with host bits, and the others ignore those bits.
+            pool.ipRange.ifPresent(text -> document.put(
+                    "IPRange", Cidr.parse(text).map(Cidr::toCompressedString).orElse(text)));
             DocumentWriter.putMap(document, "AuxiliaryAddresses", pool.auxAddresses);
         }
     }

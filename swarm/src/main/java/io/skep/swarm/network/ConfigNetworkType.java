@@ -213,7 +213,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                         false);
             }
             boolean upToDate = existing.filter(network -> ConfigNetworks.observedValues(network, desired, desired)
-                            .equals(NetworkDocument.configValues(request)))
+                            .equals(NetworkDocument.configValues(AddressPool.spelledAs(desired, request))))
                     .isPresent();
             if (!upToDate) {
                 if (existing.isPresent()) {

@@ -56,7 +56,7 @@ public final class ConfigNetworks {
             json.withObjectProperty("IPAM")
                     .set("Config", label.isString() ? EngineJson.parse(label.asString()) : poolsOf(created));
         }
-        return NetworkDocument.configValues(AddressPool.spelledAs(desired, json));
+        return NetworkDocument.configValues(AddressPool.spelledAs(desired, AddressPool.spelledAs(created, json)));
     }
 
     private static JsonNode poolsOf(Entries spec) {

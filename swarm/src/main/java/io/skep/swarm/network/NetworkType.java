@@ -105,7 +105,13 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
         boolean nodesPickIpv6 =
                 NetworkSpec.of(desired).ipv6() && !AddressPool.hasIpv6(desired) && !AddressPool.hasIpv6(target.spec());
         JsonNode json = nodesPickIpv6 ? AddressPool.withoutIpv6(network.json()) : network.json();
-        return NetworkDocument.observedValues(AddressPool.spelledAs(desired, json));
+        Entries observed = NetworkDocument.observedValues(
+                AddressPool.spelledAs(desired, AddressPool.spelledAs(target.spec(), json)));
+        // A replacement would lose these settings again, so they count as they were sent.
+        for (String key : NetworkValidator.droppedSettings(target.spec().with("driver", observed.get("driver")))) {
+            observed = observed.with(key, target.spec().get(key));
+        }
+        return observed;
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
     static final String MTU_OPTION = "com.docker.network.driver.mtu";
-    private static final List<String> CONFIG_FROM_CONFLICTS = List.of(
+    private static final List<String> DRIVER_SETTINGS = List.of(
             "subnet",
             "gateway",
             "ip_range",
@@ -30,12 +30,11 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             "ipam_options",
             "options",
             "mtu",
-            "encrypted",
-            "ipv6",
-            "labels");
+            "encrypted");
+    private static final List<String> CONFIG_FROM_CONFLICTS =
+            Stream.concat(DRIVER_SETTINGS.stream(), Stream.of("ipv6", "labels")).toList();
     private static final Set<Value> EMPTY_VALUES =
             Set.of(Value.NOTHING, Entries.NONE, Values.bool(false), new Items(List.of()));
-    private static final Set<String> NODE_LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
     private static final int MIN_MTU = 68;
     private static final int MIN_IPV6_MTU = 1280;
     private static final int MAX_MTU = 65_535;
@@ -73,19 +72,28 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         warnOfDroppedSettings(block, spec);
     }
 
-    /** For a driver that is local to each node, a swarm keeps only the driver's name (see Allocate in moby's cnmallocator). */
+    /**
+     * Returns the settings of a spec that a swarm drops. For a driver that is local to each node, it keeps only the
+     * driver's name (see Allocate in moby's cnmallocator).
+     */
+    static List<String> droppedSettings(Entries spec) {
+        NetworkSpec network = NetworkSpec.of(spec);
+        return SwarmNetwork.NODE_LOCAL_DRIVERS.contains(network.driver()) && !network.usesConfigFrom()
+                ? DRIVER_SETTINGS.stream()
+                        .filter(key -> !EMPTY_VALUES.contains(spec.get(key)))
+                        .toList()
+                : List.of();
+    }
+
     private static void warnOfDroppedSettings(EvaluatedBlock block, NetworkSpec spec) {
-        List<String> dropped = Stream.of(
-                        "subnet", AddressPool.BLOCK, "ipam_driver", "ipam_options", "options", "mtu", "encrypted")
-                .filter(key -> !EMPTY_VALUES.contains(block.body().get(key)))
-                .toList();
-        if (NODE_LOCAL_DRIVERS.contains(spec.driver()) && !spec.usesConfigFrom() && !dropped.isEmpty()) {
+        List<String> dropped = droppedSettings(block.body());
+        if (!dropped.isEmpty()) {
             block.diagnostics()
                     .add(Diagnostic.warning(
                                     "Network settings have no effect",
                                     block.address() + " sets " + String.join(", ", dropped)
                                             + ", which a swarm drops from a " + spec.driver()
-                                            + " network. Every apply will replace the network.",
+                                            + " network.",
                                     block.range())
                             .withHint("Move the settings to a config_network block, and name it in config_from."));
         }

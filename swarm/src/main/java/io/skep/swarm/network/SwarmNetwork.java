@@ -11,11 +11,15 @@ import io.skep.swarm.engineapi.EngineReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** A network, as an engine reports it. */
 public record SwarmNetwork(JsonNode json) implements SwarmObject {
     static final String ID = "network_id";
+
+    /** Each node allocates a network with one of these drivers by itself, while it runs a task on it. */
+    static final Set<String> NODE_LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
 
     private static final ApiPath ALL = ApiPath.to("/networks");
 
@@ -48,10 +52,14 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
                 .filter(network -> network.name().equals(name));
     }
 
-    /** From API 1.52, inspecting a network that the leader has not allocated says that it does not exist. A list has it. */
+    /**
+     * Two kinds of network are read from the list. From API 1.52, inspecting one that the leader has not allocated says
+     * that it does not exist. Inspecting a node-local one shows this node's instance, which comes and goes with its tasks.
+     */
     static Optional<SwarmNetwork> find(EngineReader engine, String id) throws RemoteException, InterruptedException {
-        Optional<SwarmNetwork> inspected =
-                engine.find(ApiPath.to("/networks", id)).map(SwarmNetwork::new);
+        Optional<SwarmNetwork> inspected = engine.find(ApiPath.to("/networks", id))
+                .map(SwarmNetwork::new)
+                .filter(network -> !network.isNodeLocal());
         return inspected.isPresent()
                 ? inspected
                 : list(engine).stream()
@@ -96,6 +104,11 @@ public record SwarmNetwork(JsonNode json) implements SwarmObject {
 
     public boolean isSwarmScoped() {
         return json.path("Scope").asString("").equals("swarm");
+    }
+
+    private boolean isNodeLocal() {
+        return isSwarmScoped()
+                && NODE_LOCAL_DRIVERS.contains(json.path("Driver").asString(""));
     }
 
     public List<String> subnets() {

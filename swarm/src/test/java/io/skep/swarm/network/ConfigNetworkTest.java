@@ -89,6 +89,16 @@ class ConfigNetworkTest {
     }
 
     @Test
+    void a_range_is_sent_without_its_host_bits_and_counts_as_unchanged() throws Exception {
+        Entries spec = SPEC.with("ip_range", Values.text("192.168.7.130/25"));
+
+        run(new Change.Create(LAN, spec, false));
+        run(new Change.Create(LAN, spec, true));
+
+        assertThat(createRequests("a")).singleElement().asString().contains("\"IPRange\":\"192.168.7.128/25\"");
+    }
+
+    @Test
     void an_engine_may_list_the_ipv4_pools_first_but_not_in_another_order() {
         Entries spec = withPools("fd00:7::/64", "10.7.0.0/24", "10.8.0.0/24");
 

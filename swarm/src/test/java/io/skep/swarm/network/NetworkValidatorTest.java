@@ -141,8 +141,7 @@ class NetworkValidatorTest {
                 .with("options", Values.textEntries(Map.of("parent", "eth1")));
 
         assertThat(validate(macvlan.overlaidWith(settings)))
-                .containsExactly("network.n sets subnet, options, which a swarm drops from a macvlan network."
-                        + " Every apply will replace the network.");
+                .containsExactly("network.n sets subnet, options, which a swarm drops from a macvlan network.");
         assertThat(validate(macvlan.with("labels", Values.textEntries(Map.of("a", "b")))))
                 .isEmpty();
         assertThat(validate(settings)).isEmpty();

@@ -6,6 +6,7 @@ import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,51 @@ class NetworksTest extends CommandFixture {
         assertThat(applyWithSettings("subnet = \"10.9.0.0/24\"\n  attachable = true")
                         .out())
                 .contains("Remove service web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "subnet = \"10.9.0.0/24\"\n gateway = \"10.9.0.1\"\n ip_range = \"10.9.0.128/25\"",
+                "pool {\n subnet = \"10.9.0.0/24\"\n }\n pool {\n subnet = \"10.9.1.0/24\"\n }",
+                "mtu = 1400\n options = { x = \"y\" }\n ipam_driver = \"default\""
+            })
+    void settings_that_a_swarm_drops_get_a_warning_and_no_replacement(String settings) throws IOException {
+        writeSettings("driver = \"bridge\"\n" + settings);
+        expect(0, "apply", "-auto-approve");
+
+        RunResult plan = expect(0, "plan");
+
+        assertThat(plan.out() + plan.err()).contains("No changes.", "Network settings have no effect");
+    }
+
+    @Test
+    void a_saved_plan_stays_valid_when_the_last_task_leaves_a_node_local_network() throws Exception {
+        SimulatedWorld simulation = SimulatedWorld.inMemory(directory.resolve(".skep"), clock, Fate.NONE);
+        skep = new SimulatedSkep(directory, simulation, clock);
+        String topology = TOPOLOGY.substring(0, TOPOLOGY.indexOf("service")).replace("SETTINGS", "driver = \"bridge\"");
+        applyAndVerify(topology);
+        EngineApi engine = new EngineApi("m", simulation.engine("m"));
+        engine.post(ApiPath.to("/services/create"), EngineJson.parse("""
+                {"Name": "visitor", "TaskTemplate": {"ContainerSpec": {"Image": "app:1"}, "Networks": [{"Target": "front"}]}}
+                """));
+        writeTopology(topology + "network \"back\" {}");
+        succeed("plan", "-out=saved");
+
+        engine.delete(ApiPath.to("/services", "visitor"));
+
+        assertThat(succeed("apply", "saved")).contains("1 added");
+    }
+
+    @Test
+    void an_edit_of_a_range_with_host_bits_is_not_reported_as_drift() throws IOException {
+        applyWithSettings("subnet = \"10.9.0.0/24\"\n ip_range = \"10.9.0.130/25\"");
+
+        writeSettings("subnet = \"10.9.0.0/24\"\n ip_range = \"10.9.0.0/25\"");
+
+        assertThat(succeed("plan"))
+                .contains("\"10.9.0.130/25\" -> \"10.9.0.0/25\"")
+                .doesNotContain("has changed");
     }
 
     @Test
