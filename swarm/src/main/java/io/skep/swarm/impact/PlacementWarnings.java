@@ -6,10 +6,14 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.network.NetworkSpec;
+import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import java.util.ArrayList;
@@ -63,7 +67,29 @@ public final class PlacementWarnings implements PlanCheck {
                                         + " nodes' labels, roles, availability and size."));
             }
         }
+        if (swarm.restartsOnlyNode()) {
+            bridgeWarning(context).ifPresent(warnings::add);
+        }
         return warnings;
+    }
+
+    /** An engine restores such a bridge when it starts, and then refuses to create it for the next task. */
+    private static Optional<Diagnostic> bridgeWarning(PlanContext context) {
+        List<String> bridges = context.addresses(Kinds.NETWORK).stream()
+                .filter(network -> !NetworkType.isPredefined(network)
+                        && context.observed(network) instanceof Observed.Present present
+                        && NetworkSpec.of(present.values()).driver().equals("bridge"))
+                .map(Address::toString)
+                .toList();
+        return bridges.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Diagnostic.warning(
+                                "Tasks on a bridge network may not start again",
+                                "The swarm's only node is not drained before its engine stops. If a task runs on "
+                                        + Wording.list(bridges, MAX_NAMES)
+                                        + " then, the engine may reject all later tasks on that network"
+                                        + " (https://github.com/moby/moby/issues/37087).")
+                        .withHint("Stop those services first, in an apply of its own, or use an overlay network."));
     }
 
     private static Optional<Diagnostic> dataWarning(ServiceForecast forecast, ServiceImpact impact, String service) {

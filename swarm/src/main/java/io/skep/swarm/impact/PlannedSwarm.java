@@ -7,6 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -38,6 +39,13 @@ public final class PlannedSwarm {
 
     public List<PlannedNode> nodes() {
         return nodes;
+    }
+
+    /** Returns whether the plan restarts the engine of a node that is known to be the swarm's only one. No step drains such a node. */
+    boolean restartsOnlyNode() {
+        return survey.isPresent()
+                && nodes.size() == 1
+                && EngineOutage.isPlanned(context, nodes.getFirst().address());
     }
 
     /** Returns whether every service that the plan's changes of nodes could affect is known. */

@@ -15,11 +15,12 @@ import java.util.Optional;
  *
  * @param services the services that the plan may affect, in address order
  * @param complete false if the plan changes nodes but the swarm was not surveyed, so that other services may be affected
+ * @param onlyNode whether the plan restarts the engine of the swarm's only node
  */
-public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
+public record SwarmImpact(List<ServiceImpact> services, boolean complete, boolean onlyNode) {
     private static final SpecReader<Stored> READER = SpecReader.of(Stored.class);
 
-    private record Stored(List<ServiceImpact.Stored> services, Optional<Boolean> servicesComplete) {}
+    private record Stored(List<ServiceImpact.Stored> services, Optional<Boolean> servicesComplete, boolean onlyNode) {}
 
     public SwarmImpact {
         services = List.copyOf(services);
@@ -37,7 +38,8 @@ public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
                         .filter(impact -> !impact.isEmpty())
                         .sorted(Comparator.comparing(ServiceImpact::service))
                         .toList(),
-                swarm.isFullyKnown());
+                swarm.isFullyKnown(),
+                swarm.restartsOnlyNode());
     }
 
     /** Returns the entries that a plan stores among its forecasts. */
@@ -48,7 +50,8 @@ public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
                         new Value.Items(services.stream()
                                 .<Value>map(ServiceImpact::toStored)
                                 .toList()))
-                .with("services_complete", Values.bool(complete));
+                .with("services_complete", Values.bool(complete))
+                .with("only_node", onlyNode ? Values.bool(true) : Value.NOTHING);
     }
 
     /** Reads the impact from a plan's forecasts. Returns empty for a plan that has none, as those of format 2. */
@@ -59,6 +62,7 @@ public record SwarmImpact(List<ServiceImpact> services, boolean complete) {
                         stored.services().stream()
                                 .map(ServiceImpact.Stored::toImpact)
                                 .toList(),
-                        complete));
+                        complete,
+                        stored.onlyNode()));
     }
 }

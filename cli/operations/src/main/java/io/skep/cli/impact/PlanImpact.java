@@ -56,7 +56,10 @@ public record PlanImpact(
     /** Computes the impact of a plan. Contacts no host. */
     public static PlanImpact of(Plan plan) {
         PlanIndex index = new PlanIndex(plan);
-        List<List<Drain>> drains = DrainOrder.of(index);
+        SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
+        List<List<Drain>> drains = DrainOrder.of(index).stream()
+                .filter(batch -> !swarm.onlyNode() || batch.getFirst().purpose() != DrainPurpose.RESTART)
+                .toList();
         Set<Address> drained =
                 drains.stream().flatMap(List::stream).map(Drain::node).collect(Collectors.toSet());
         Stream<Address> changed = plan.steps().stream()
@@ -68,7 +71,6 @@ public record PlanImpact(
                 .distinct()
                 .sorted()
                 .toList();
-        SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
         return new PlanImpact(
                 drains,
                 undrained,

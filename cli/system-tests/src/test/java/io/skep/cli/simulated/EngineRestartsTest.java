@@ -76,7 +76,8 @@ class EngineRestartsTest {
             assertThat(skep.run("apply", "-auto-approve").exit()).isZero();
 
             assertThat(plan).contains("engine \"bravo\"");
-            assertThat(plan.contains("engine.bravo, which restarts (the node is drained first and checked afterward)"))
+            assertThat(plan.contains(
+                            "engine.bravo, which restarts (the node goes out of service and is checked afterward)"))
                     .isEqualTo(restarts);
             assertThat(restartCount.get() > 0).isEqualTo(restarts);
         }

@@ -114,7 +114,7 @@ class HostRestartsTest extends FleetFixture {
 
         assertThat(plan.out())
                 .contains(
-                        "host.worker[\\\"delta\\\"], which restarts (the node is drained first and checked afterward)");
+                        "host.worker[\\\"delta\\\"], which restarts (the node goes out of service and is checked afterward)");
         assertThat(resized.err()).isEmpty();
         assertThat(reboots)
                 .containsExactly(

@@ -59,6 +59,28 @@ class PlanImpactTest extends FleetFixture {
     }
 
     @Test
+    void the_only_node_is_listed_as_restarted_without_a_drain() throws IOException {
+        succeed("destroy", "-auto-approve");
+        String topology = """
+                host "solo" {
+                  driver "simulated" {}
+                  engine { version = "27.5" }
+                  swarm { role = "manager" }
+                }
+                network "local" { driver = "bridge" }
+                """;
+        writeTopology(topology);
+        assertThat(succeed("apply", "-auto-approve")).doesNotContain("bridge network");
+        writeTopology(topology.replace("27.5", "28.5"));
+
+        assertThat(succeed("plan", "-out=saved")).contains("Tasks on a bridge network may not start again");
+        assertThat(succeed("show", "saved"))
+                .contains("Engines restarted without a drain:\n    host.solo")
+                .doesNotContain("Nodes drained", "drained first");
+        assertThat(succeed("apply", "saved")).contains("solo is the only node, so it is not drained");
+    }
+
+    @Test
     void an_upgrade_lists_the_drains_in_the_order_of_the_apply() throws IOException {
         assertThat(plan(TOPOLOGY.replace("27.5", "28.5"), "-out=next.plan"))
                 .contains("""

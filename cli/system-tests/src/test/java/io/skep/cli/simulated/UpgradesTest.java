@@ -79,7 +79,7 @@ class UpgradesTest extends FleetFixture {
 
         assertThat(plan.out())
                 .contains("engine.worker[\\\"foxtrot\\\"], "
-                        + "which changes version (the node is drained first and checked afterward)");
+                        + "which changes version (the node goes out of service and is checked afterward)");
         assertThat(upgraded.err()).isEmpty();
         assertThat(upgraded.out())
                 .contains("Drain foxtrot before its engine restarts", "Check foxtrot after its engine restart");
@@ -117,7 +117,7 @@ class UpgradesTest extends FleetFixture {
 
         assertThat(plan.out())
                 .contains(
-                        "engine.worker[\\\"foxtrot\\\"], which restarts (the node is drained first and checked afterward)");
+                        "engine.worker[\\\"foxtrot\\\"], which restarts (the node goes out of service and is checked afterward)");
         assertThat(changed.err()).isEmpty();
         assertThat(restartedHosts).containsExactly("foxtrot", "delta", "echo", "golf", "bravo", "charlie", "alpha");
         assertThat(replicaShortfalls).isEmpty();

@@ -63,7 +63,9 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
             Quorum.awaitQuorumWithout(context, address.label(), id);
         }
         if (nodes.size() == 1) {
-            context.progress(address.label() + " is the only node, so its tasks stop while its engine is changed");
+            // If skep were stopped after a drain, every service would stay down until the next apply.
+            context.progress("warning: " + address.label()
+                    + " is the only node, so it is not drained. Its tasks stop with its engine");
             return Entries.NONE;
         }
         List<String> losses = TaskEvacuation.losses(context, id);

@@ -38,7 +38,7 @@ public final class EngineOutage {
     private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "users");
 
     private static final String RESTART_DESCRIPTION =
-            "which restarts (the node is drained first and checked afterward)";
+            "which restarts (the node goes out of service and is checked afterward)";
 
     private EngineOutage() {}
 
@@ -91,7 +91,7 @@ public final class EngineOutage {
     private static Optional<String> describeEngineUpdate(Change.Update engine) {
         List<String> paths = engine.differences().stream().map(Difference::path).toList();
         if (paths.stream().anyMatch(BINARY_ATTRIBUTES::contains)) {
-            return Optional.of("which changes version (the node is drained first and checked afterward)");
+            return Optional.of("which changes version (the node goes out of service and is checked afterward)");
         }
         boolean restarts = paths.stream()
                 .anyMatch(path -> LIVE_SETTINGS.stream().noneMatch(setting -> IgnoreChanges.isWithin(path, setting)));
