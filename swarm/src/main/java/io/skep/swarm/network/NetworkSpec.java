@@ -97,6 +97,11 @@ public record NetworkSpec(
         return !(rawConfigFrom instanceof Value.Nothing);
     }
 
+    /** For a driver that is local to each node, a swarm keeps only the driver's name (see Allocate in moby's cnmallocator). */
+    boolean dropsSettings() {
+        return SwarmNetwork.NODE_LOCAL_DRIVERS.contains(driver) && !usesConfigFrom();
+    }
+
     private static Attribute flag(String name, String description) {
         return replacingWithDefault(name, new Type.Bool(), Values.bool(false), description);
     }

@@ -2,8 +2,11 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.diff.IgnoreChanges;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
@@ -36,7 +39,7 @@ import tools.jackson.databind.JsonNode;
  * <p>The engine cannot update a network, so every change replaces it. If both networks can exist at once, the new one
  * is created first, services are attached to both while they move, and the deposed network is removed last.
  */
-public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements Importing, Rehearsable {
+public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements Diffing, Importing, Rehearsable {
 
     public NetworkType() {
         super(Kinds.NETWORK, NetworkSpec.SCHEMA, SwarmNetwork.ID);
@@ -107,11 +110,21 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
         JsonNode json = nodesPickIpv6 ? AddressPool.withoutIpv6(network.json()) : network.json();
         Entries observed = NetworkDocument.observedValues(
                 AddressPool.spelledAs(desired, AddressPool.spelledAs(target.spec(), json)));
-        // A replacement would lose these settings again, so they count as they were sent.
+        // These settings count as they were sent, because their absence is no drift.
         for (String key : NetworkValidator.droppedSettings(target.spec().with("driver", observed.get("driver")))) {
             observed = observed.with(key, target.spec().get(key));
         }
         return observed;
+    }
+
+    /** An edit of settings that the swarm drops changes nothing. */
+    @Override
+    public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        boolean noEffect = NetworkSpec.of(observed).dropsSettings()
+                && differences.stream()
+                        .allMatch(difference -> NetworkValidator.DRIVER_SETTINGS.stream()
+                                .anyMatch(key -> IgnoreChanges.isWithin(difference.path(), key)));
+        return noEffect ? List.of() : differences;
     }
 
     @Override
@@ -155,6 +168,9 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
         }
         if (both.stream().anyMatch(NetworkSpec::usesConfigFrom)) {
             return Optional.of("a network with config_from can be identified only by its name");
+        }
+        if (both.stream().anyMatch(NetworkSpec::dropsSettings)) {
+            return Optional.empty();
         }
         for (Cidr desired : AddressPool.subnets(AddressPool.of(after))) {
             for (Cidr existing : AddressPool.subnets(AddressPool.of(before))) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
     static final String MTU_OPTION = "com.docker.network.driver.mtu";
-    private static final List<String> DRIVER_SETTINGS = List.of(
+    static final List<String> DRIVER_SETTINGS = List.of(
             "subnet",
             "gateway",
             "ip_range",
@@ -72,13 +72,9 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         warnOfDroppedSettings(block, spec);
     }
 
-    /**
-     * Returns the settings of a spec that a swarm drops. For a driver that is local to each node, it keeps only the
-     * driver's name (see Allocate in moby's cnmallocator).
-     */
+    /** Returns the settings of a spec that a swarm drops. */
     static List<String> droppedSettings(Entries spec) {
-        NetworkSpec network = NetworkSpec.of(spec);
-        return SwarmNetwork.NODE_LOCAL_DRIVERS.contains(network.driver()) && !network.usesConfigFrom()
+        return NetworkSpec.of(spec).dropsSettings()
                 ? DRIVER_SETTINGS.stream()
                         .filter(key -> !EMPTY_VALUES.contains(spec.get(key)))
                         .toList()

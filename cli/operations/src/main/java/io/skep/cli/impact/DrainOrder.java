@@ -23,7 +23,8 @@ final class DrainOrder {
 
     private DrainOrder() {}
 
-    static List<List<Drain>> of(PlanIndex index) {
+    /** Returns the batches. If {@code onlyNode}, the swarm has one node, which is not drained for a restart. */
+    static List<List<Drain>> of(PlanIndex index, boolean onlyNode) {
         List<List<Drain>> batches = new ArrayList<>();
         Map<String, Integer> batchesBegun = new HashMap<>();
         Set<Address> drained = new HashSet<>();
@@ -32,7 +33,8 @@ final class DrainOrder {
                     .mapToInt(id -> batchesBegun.getOrDefault(id, 0))
                     .max()
                     .orElse(0);
-            Optional<DrainPurpose> purpose = purpose(planned, index);
+            Optional<DrainPurpose> purpose =
+                    purpose(planned, index).filter(found -> !onlyNode || found != DrainPurpose.RESTART);
             if (purpose.isPresent() && drained.add(planned.step().address())) {
                 if (begun == batches.size()) {
                     batches.add(new ArrayList<>());

@@ -57,14 +57,13 @@ public record PlanImpact(
     public static PlanImpact of(Plan plan) {
         PlanIndex index = new PlanIndex(plan);
         SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
-        List<List<Drain>> drains = DrainOrder.of(index).stream()
-                .filter(batch -> !swarm.onlyNode() || batch.getFirst().purpose() != DrainPurpose.RESTART)
-                .toList();
+        List<List<Drain>> drains = DrainOrder.of(index, swarm.onlyNode());
         Set<Address> drained =
                 drains.stream().flatMap(List::stream).map(Drain::node).collect(Collectors.toSet());
         Stream<Address> changed = plan.steps().stream()
                 .map(step -> step.step().address())
-                .filter(address -> index.interruptsEngine(address) && !drained.contains(address.node()))
+                .filter(address ->
+                        index.interruptsEngine(address) && (swarm.onlyNode() || !drained.contains(address.node())))
                 .map(address -> address.host());
         List<Address> undrained = Stream.concat(
                         changed, plan.steps().stream().flatMap(step -> PlanIndex.interruptedBy(step).stream()))

@@ -115,6 +115,14 @@ class NetworksTest extends CommandFixture {
         RunResult plan = expect(0, "plan");
 
         assertThat(plan.out() + plan.err()).contains("No changes.", "Network settings have no effect");
+
+        writeSettings("driver = \"bridge\"");
+        assertNoChanges();
+
+        writeSettings("driver = \"bridge\"\n attachable = true\n" + settings);
+        assertThat(succeed("apply", "-auto-approve"))
+                .contains("network.front must be replaced")
+                .doesNotContain("Remove service");
     }
 
     @Test

@@ -78,6 +78,9 @@ class PlanImpactTest extends FleetFixture {
                 .contains("Engines restarted without a drain:\n    host.solo")
                 .doesNotContain("Nodes drained", "drained first");
         assertThat(succeed("apply", "saved")).contains("solo is the only node, so it is not drained");
+
+        writeTopology(topology.replace("role =", "availability = \"drain\"\n role ="));
+        assertThat(succeed("plan")).contains("1. solo  (stays drained)", "Engines restarted without a drain");
     }
 
     @Test
