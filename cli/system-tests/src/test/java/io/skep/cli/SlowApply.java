@@ -47,7 +47,7 @@ final class SlowApply {
     }
 
     /** A step that sleeps for the given number of milliseconds. */
-    record NapStep(Address address, long millis) implements Step {
+    record NapStep(Address address, long millis) implements Step.Harmless {
         @Override
         public Address target() {
             return address;

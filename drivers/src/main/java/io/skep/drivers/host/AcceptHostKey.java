@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * Trusts the host key that a VM presents after skep has created it. This is a host's first step, so a host that has an ID in the
  * state is past it, and accepts no other key.
  */
-public record AcceptHostKey(Address address, String name, Entries settings) implements Step {
+public record AcceptHostKey(Address address, String name, Entries settings) implements Step.Harmless {
 
     /** Returns the step for a host that the plan creates, if it accepts new keys and its machine is new. */
     static Optional<Step> planFor(Address host, Entries after, PlanContext context) {

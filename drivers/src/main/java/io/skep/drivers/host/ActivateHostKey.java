@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
 /** Makes a host present the key of {@link GenerateHostKey}, and stops trusting the key from its user data. */
-public record ActivateHostKey(Address address, String name) implements Step {
+public record ActivateHostKey(Address address, String name) implements Step.Harmless {
 
     @Override
     public Address target() {

@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
  * Waits until a restarted host accepts SSH connections, so that the next plan can reach it. The resources on a host
  * that was down could not be refreshed, so the current plan may have no other step that connects to the host.
  */
-public record AwaitSsh(Address address, String name) implements Step.AwaitHost {
+public record AwaitSsh(Address address, String name) implements Step.Harmless {
 
     @Override
     public Address target() {

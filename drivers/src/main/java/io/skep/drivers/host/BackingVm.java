@@ -8,8 +8,10 @@ import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
@@ -107,6 +109,34 @@ public record BackingVm(
                 block.range(),
                 block.diagnostics(),
                 block.files());
+    }
+
+    /** Returns the machine that a host runs on now, and what the plan does to it. */
+    static Optional<ProvidedMachine> providedMachine(Address host, PlanContext context) {
+        return presentVm(host, context).map(vm -> {
+            List<Address> restartedBy = vm.resources().stream()
+                    .filter(resource -> vm.restart(context.change(resource)).isPresent())
+                    .toList();
+            boolean stillNamed = context.spec(host).isEmpty()
+                    || context.spec(host)
+                            .flatMap(BackingVm::of)
+                            .filter(desired -> desired.resources().containsAll(vm.resources()))
+                            .isPresent();
+            return new ProvidedMachine(host, vm.resources(), restartedBy, stillNamed);
+        });
+    }
+
+    /** Returns the VM that the host runs on now, with the live attributes and any further parts that the topology gives it. */
+    private static Optional<BackingVm> presentVm(Address host, PlanContext context) {
+        Optional<BackingVm> desired = context.spec(host).flatMap(BackingVm::of);
+        if (!(context.observed(host) instanceof Observed.Present(Entries values, Entries _))) {
+            return desired;
+        }
+        return of(values)
+                .map(vm -> desired.filter(other -> other.resource().equals(vm.resource()))
+                        .map(other -> other.withPartsOf(vm))
+                        .orElse(vm))
+                .or(() -> desired.filter(_ -> ChangedDriver.keepsMachine(values)));
     }
 
     /** Returns a copy that also has the parts of another. */

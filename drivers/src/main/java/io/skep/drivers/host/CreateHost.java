@@ -9,9 +9,12 @@ import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.ConcurrencyLimiter;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -35,6 +38,16 @@ public record CreateHost(Address address, String driver, String name, Entries se
     public String title() {
         return (Drivers.named(driver).adopts() || driver.equals(VmReference.DRIVER) ? "Adopt" : "Create") + " host "
                 + name + " (" + driver + ")";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        if (!(context.change(address) instanceof Change.Update update) || !HostType.restartsHost(update)) {
+            return List.of();
+        }
+        boolean wasRunning = update.differences().stream()
+                .noneMatch(difference -> difference.path().equals("ready"));
+        return List.of(wasRunning ? new Effect.RestartsMachine(address) : new Effect.StartsMachine(address));
     }
 
     @Override

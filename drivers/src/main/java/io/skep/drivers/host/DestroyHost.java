@@ -5,10 +5,13 @@ import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 
 /**
  * Removes a host and everything that its driver created for it, or releases an adopted host. Succeeds if the host no
@@ -25,6 +28,14 @@ public record DestroyHost(Address address, String driver, String name, Entries s
     public String title() {
         return (Drivers.named(driver).adopts() || driver.equals(VmReference.DRIVER) ? "Release" : "Destroy") + " host "
                 + name + " (" + driver + ")";
+    }
+
+    /** A saved plan may name a driver that is not installed here. Its machine then counts as deleted. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean outlivesSkep = Drivers.schemas().names().contains(driver)
+                && Drivers.named(driver).adopts();
+        return outlivesSkep ? List.of() : List.of(new Effect.DeletesMachine(address));
     }
 
     @Override

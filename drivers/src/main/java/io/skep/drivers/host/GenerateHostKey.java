@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
  * Generates a host key on a host whose first key is exposed. This is a step of its own, so that the journal holds the
  * new key before {@link ActivateHostKey} makes the host present it.
  */
-public record GenerateHostKey(Address address, String name) implements Step {
+public record GenerateHostKey(Address address, String name) implements Step.Harmless {
 
     @Override
     public Address target() {

@@ -9,6 +9,7 @@ import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.model.Capabilities;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.Capabilities.Listing;
@@ -26,6 +27,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.core.model.ResourceType.Heading;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.Hooks;
@@ -54,7 +56,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The {@code host} resource type, which exposes any driver as a resource. */
-public final class HostType implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Rehearsable {
+public final class HostType
+        implements ResourceType, Pinning, Listing, Importing, Diffing, Naming, Capabilities.Provided, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.HOST;
@@ -349,9 +352,12 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 : List.of();
     }
 
-    private static boolean restartsHost(Change.Update update) {
+    /** Returns whether an update starts a host's machine or reboots it. A saved plan may name a driver that is not installed here. */
+    static boolean restartsHost(Change.Update update) {
         HostSpec spec = HostSpec.of(update.address(), update.after());
-        List<String> restartedBy = Drivers.named(spec.driver()).restartedBy();
+        List<String> restartedBy = Drivers.schemas().names().contains(spec.driver())
+                ? Drivers.named(spec.driver()).restartedBy()
+                : List.of();
         return update.differences().stream()
                 .map(Difference::path)
                 .anyMatch(path -> path.equals("ready")
@@ -385,5 +391,10 @@ public final class HostType implements ResourceType, Pinning, Listing, Importing
                 AwaitSsh.class,
                 "PowerHost",
                 PowerHost.class);
+    }
+
+    @Override
+    public Optional<ProvidedMachine> providedMachine(Address host, PlanContext context) {
+        return BackingVm.providedMachine(host, context);
     }
 }

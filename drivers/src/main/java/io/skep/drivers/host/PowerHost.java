@@ -9,11 +9,14 @@ import io.skep.drivers.PowerControl.Power;
 import io.skep.drivers.Site;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 import java.util.Locale;
 
 /** Powers a managed host off or on at the user's request. It never recreates a host that no longer exists. */
@@ -65,6 +68,11 @@ public record PowerHost(
             case SAVED -> "Save host " + name + " (" + driver + ")";
             case ON -> "Start host " + name + " (" + driver + ")";
         };
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(desired == Power.ON ? new Effect.StartsMachine(address) : new Effect.StopsMachine(address));
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Generates a host key, and the user data that installs it and skep's login key. Nothing uses a result that was not journaled. */
-public record GenerateUserData(Address address, Entries spec) implements Step {
+public record GenerateUserData(Address address, Entries spec) implements Step.Harmless {
 
     private record Spec(Optional<String> hostname, String user, List<String> parts) {
         private static final SpecReader<Spec> READER = SpecReader.of(Spec.class, CloudInitType.SCHEMA);

@@ -1,7 +1,9 @@
 package io.skep.plans.hook;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Command;
@@ -61,13 +63,19 @@ public record RunHook(Address address, Address hook, String event, String reason
         return "Run " + hook + " " + HookEvent.of(event).describe(address.label());
     }
 
-    @Override
-    public boolean isDisruptive() {
-        return isFor(HookEvent.BEFORE_DRAIN);
-    }
-
     public boolean isFor(HookEvent candidate) {
         return event.equals(candidate.keyword());
+    }
+
+    /** skep cannot know what the command does, so a hook has the effect that its event is meant for. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return switch (HookEvent.of(event)) {
+            case BEFORE_DRAIN -> List.of(new Effect.AnnouncesDrain(address));
+            case AFTER_JOIN -> List.of(new Effect.UpdatesNode(address));
+            case AFTER_RETURN -> List.of(new Effect.ReturnsNode(address));
+            case AFTER_CREATE -> List.of();
+        };
     }
 
     @Override

@@ -2,7 +2,10 @@ package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.PartialResultException;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.object.ConfigValues;
@@ -40,6 +43,19 @@ record ApplyObject(
     @Override
     public String title() {
         return (creates ? "Create " : "Update ") + address;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        List<Effect> effects = new ArrayList<>();
+        if (!creates) {
+            effects.add(new Effect.UpdatesProviderObject(address));
+        }
+        ProvidedMachine machine = context.providedMachines().get(address);
+        if (machine != null && machine.restartedBy().contains(address)) {
+            effects.add(new Effect.RestartsMachine(machine.host()));
+        }
+        return effects;
     }
 
     @Override

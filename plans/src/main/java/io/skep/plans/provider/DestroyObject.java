@@ -1,7 +1,12 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.protocol.ProviderClient.Reply;
 import io.skep.plans.remote.RemoteException;
@@ -9,6 +14,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
+import java.util.List;
 import java.util.Optional;
 
 /** Destroys the object that the state holds for a resource. */
@@ -21,6 +27,16 @@ record DestroyObject(Address address) implements Step {
     @Override
     public String title() {
         return "Destroy " + address;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        Effect loss = new Effect.ErasesData(address, LossKind.PROVIDER_RESOURCE);
+        ProvidedMachine machine = context.providedMachines().get(address);
+        // Otherwise this destroys an instance that an earlier apply has deposed.
+        boolean isCurrent =
+                context.change(address) instanceof Change.Delete || context.change(address) instanceof Change.Replace;
+        return machine != null && isCurrent ? List.of(loss, new Effect.DeletesMachine(machine.host())) : List.of(loss);
     }
 
     @Override

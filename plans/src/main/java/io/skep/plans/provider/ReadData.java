@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Reads a data source that had to wait for other changes. {@code provider} is the spec of its provider configuration. */
-record ReadData(Address address, Entries spec, Entries provider) implements Step {
+record ReadData(Address address, Entries spec, Entries provider) implements Step.Harmless {
     @Override
     public Address target() {
         return address;

@@ -16,7 +16,7 @@ record ConfigureFake(
         Address address,
         Address target,
         @JsonProperty("called") String objectName,
-        Entries spec) implements Step {
+        Entries spec) implements Step.Harmless {
 
     @Override
     public String title() {

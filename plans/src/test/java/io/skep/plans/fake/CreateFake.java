@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 
 /** Creates a fake object with the configured size and no other attributes. */
-record CreateFake(Address address, Address target, Entries spec) implements Step {
+record CreateFake(Address address, Address target, Entries spec) implements Step.Harmless {
 
     @Override
     public String title() {

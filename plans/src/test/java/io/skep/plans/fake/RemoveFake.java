@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 record RemoveFake(
         Address address,
         Address target,
-        @JsonProperty("called") String objectName) implements Step {
+        @JsonProperty("called") String objectName) implements Step.Harmless {
 
     @Override
     public String title() {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param rebuild whether to rebuild an existing archive that skep built
  */
 record BuildArchive(
-        Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step {
+        Address address, Entries spec, @JsonProperty("anew") boolean rebuild) implements Step.Harmless {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 

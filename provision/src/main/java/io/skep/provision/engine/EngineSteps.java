@@ -8,13 +8,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.EnginePart;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
 import io.skep.provision.engine.step.PreloadImages;
@@ -33,18 +33,6 @@ import java.util.stream.Stream;
 
 /** Translates a planned change of an engine into the steps that apply it. Has no side effects. */
 public final class EngineSteps {
-
-    /** The parts of an engine that can change, in the order of their steps. */
-    private enum EnginePart {
-        BINARIES,
-        SETTINGS,
-        SYSTEM,
-        HOST_SETTINGS,
-        IMAGES,
-        USERS,
-        /** Changes only the state, not the host. */
-        STATE_ONLY
-    }
 
     /**
      * The parts of an engine to change, and the additional parameters of their steps.
@@ -75,11 +63,6 @@ public final class EngineSteps {
         return updateSteps(update, dependentNodeAddress(context, update.address()), rollbackVersion(context, update));
     }
 
-    /** Returns the top-level attribute that a difference belongs to. */
-    public static String topLevelAttribute(Difference difference) {
-        return difference.path().split("[.\\[]", 2)[0];
-    }
-
     /**
      * Returns only the steps that the differences require. An update without differences resumes an interrupted change
      * and gets all steps.
@@ -89,7 +72,7 @@ public final class EngineSteps {
         Set<EnginePart> parts = differences.stream().allMatch(INTERRUPTED::equals)
                 ? EnumSet.allOf(EnginePart.class)
                 : differences.stream()
-                        .map(difference -> partOf(topLevelAttribute(difference)))
+                        .map(difference -> EnginePart.of(EnginePart.topLevelAttribute(difference)))
                         .collect(Collectors.toCollection(() -> EnumSet.noneOf(EnginePart.class)));
         if (!previousVersion.isEmpty() && EngineSpec.of(update.after()).rollsBack()) {
             parts.add(EnginePart.BINARIES); // an interrupted upgrade may still need a rollback
@@ -103,7 +86,7 @@ public final class EngineSteps {
                 new ChangeScope(parts, false, renewCertificate, nodeAddress, previousVersion));
         boolean drained = !nodeAddress.isEmpty()
                 && EngineSpec.of(update.before()).running()
-                && differences.stream().anyMatch(EngineSteps::requiresRestart);
+                && differences.stream().anyMatch(EnginePart::requiresRestart);
         return steps.stream()
                 .map(step -> drained && step instanceof ConfigureEngine configure && isRollbackDetectable(configure)
                         ? new ConfigureDrainedEngine(
@@ -125,32 +108,6 @@ public final class EngineSteps {
                 && step.removedSettings().entries().keySet().stream()
                         .allMatch(name ->
                                 name.equals("log_opts") && step.spec().entries().containsKey(name));
-    }
-
-    /** Returns whether applying this difference restarts a running engine. */
-    public static boolean requiresRestart(Difference difference) {
-        return switch (partOf(topLevelAttribute(difference))) {
-            case BINARIES, SYSTEM, HOST_SETTINGS -> true;
-            case SETTINGS ->
-                !DaemonSettings.isReloadable(Set.of(DaemonSettings.keyOf(topLevelAttribute(difference))
-                        .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"))));
-            case IMAGES, USERS, STATE_ONLY -> false;
-        };
-    }
-
-    private static EnginePart partOf(String attribute) {
-        if (EngineSpec.INSTALL_ATTRIBUTES.contains(attribute)) {
-            return EnginePart.BINARIES;
-        } else if (attribute.equals(EngineSpec.PATCH_LEVEL)) {
-            return EnginePart.SYSTEM;
-        } else if (attribute.equals(EngineSpec.RESTARTS_FOR)) {
-            return EnginePart.HOST_SETTINGS;
-        } else if (attribute.equals(EngineSpec.ON_DESTROY)) {
-            return EnginePart.STATE_ONLY;
-        } else if (attribute.equals(EngineSpec.PRELOAD)) {
-            return EnginePart.IMAGES;
-        }
-        return attribute.equals(EngineSpec.USERS) ? EnginePart.USERS : EnginePart.SETTINGS;
     }
 
     private static List<Step> provisionSteps(Address address, Entries spec, Entries before, ChangeScope scope) {
@@ -222,8 +179,8 @@ public final class EngineSteps {
         boolean resumesFile = interruptedVersion.isPresent()
                 && (after.comesFrom(EngineSource.ARCHIVE) || after.comesFrom(EngineSource.BUNDLE));
         boolean switchesOrigin = update.differences().stream()
-                .map(EngineSteps::topLevelAttribute)
-                .anyMatch(name -> partOf(name) == EnginePart.BINARIES && !name.equals(EngineSpec.VERSION));
+                .map(EnginePart::topLevelAttribute)
+                .anyMatch(name -> EnginePart.of(name) == EnginePart.BINARIES && !name.equals(EngineSpec.VERSION));
         return interruptedVersion
                 .or(() -> runningVersion)
                 .filter(candidate -> resumesFile || switchesOrigin || !after.allowsVersion(candidate))

@@ -43,6 +43,7 @@ import io.skep.provision.engine.step.ChangeEngineUser;
 import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.EnginePart;
 import io.skep.provision.engine.step.InstallBuildx;
 import io.skep.provision.engine.step.InstallEngine;
 import io.skep.provision.engine.step.PatchSystem;
@@ -379,7 +380,7 @@ public final class EngineType
     /** Returns whether an update installs different software on the engine's host. */
     public static boolean installsSoftware(Change.Update engine) {
         return engine.differences().stream()
-                .map(EngineSteps::topLevelAttribute)
+                .map(EnginePart::topLevelAttribute)
                 .anyMatch(EngineSpec.INSTALL_ATTRIBUTES::contains);
     }
 }

@@ -18,6 +18,7 @@ import io.skep.provision.engine.daemon.Hardening;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.engine.step.EnginePart;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,7 @@ public final class OverwrittenSettings {
     public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
                 .filter(difference -> !(difference.before() instanceof Value.Nothing)
-                        && !NON_SETTING_ATTRIBUTES.contains(EngineSteps.topLevelAttribute(difference)))
+                        && !NON_SETTING_ATTRIBUTES.contains(EnginePart.topLevelAttribute(difference)))
                 .map(difference -> "  " + difference.path() + ": " + format(difference, difference.before()) + " -> "
                         + format(difference, difference.after()))
                 .toList();

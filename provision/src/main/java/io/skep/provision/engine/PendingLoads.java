@@ -18,6 +18,7 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.OverriddenTags;
 import io.skep.provision.engine.daemon.PresentImages;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.step.EnginePart;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +62,7 @@ public record PendingLoads(List<Load> loads) {
                     && update.address().is(Kinds.ENGINE)
                     && !context.outputs(update.address().node()).equals(Entries.NONE)
                     && update.differences().stream()
-                            .map(EngineSteps::topLevelAttribute)
+                            .map(EnginePart::topLevelAttribute)
                             .anyMatch(EngineSpec.PRELOAD::equals)) {
                 engines.add(update);
             }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /** Opens the swarm ports of every existing firewall to a host. Later firewalls read its addresses from the outputs. */
-public record AdmitMember(Address address, Entries spec) implements Step {
+public record AdmitMember(Address address, Entries spec) implements Step.Harmless {
 
     @Override
     public Address target() {

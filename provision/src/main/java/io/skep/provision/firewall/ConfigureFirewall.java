@@ -1,6 +1,7 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Installs or changes a host's firewall, and keeps the new rules only if skep can still open a connection. */
-public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost {
+public record ConfigureFirewall(Address address, Entries spec) implements StepOnHost, Step.Harmless {
 
     @Override
     public String title() {

@@ -6,7 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Leaves the firewall of a host that is going away in force, and stops sending it changes of membership. */
-public record ReleaseFirewall(Address address) implements Step {
+public record ReleaseFirewall(Address address) implements Step.Harmless {
 
     @Override
     public Address target() {

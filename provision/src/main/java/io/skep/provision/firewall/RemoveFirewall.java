@@ -1,13 +1,14 @@
 package io.skep.provision.firewall;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.step.StepOnHost;
 
 /** Removes the table, its files and its service from a host that continues to exist. */
-public record RemoveFirewall(Address address) implements StepOnHost {
+public record RemoveFirewall(Address address) implements StepOnHost, Step.Harmless {
 
     @Override
     public String title() {

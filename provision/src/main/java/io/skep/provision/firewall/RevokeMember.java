@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Closes the swarm ports of every firewall to a host that has left the swarm. */
-public record RevokeMember(Address address) implements Step {
+public record RevokeMember(Address address) implements Step.Harmless {
 
     @Override
     public Address target() {

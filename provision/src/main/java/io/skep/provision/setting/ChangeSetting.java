@@ -2,7 +2,10 @@ package io.skep.provision.setting;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -29,6 +32,7 @@ import io.skep.provision.setting.core.SettingScript.Query;
 import io.skep.provision.setting.kind.CommandSetting;
 import io.skep.provision.setting.kind.SettingKinds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,21 +79,6 @@ public record ChangeSetting(
                 + target().label();
     }
 
-    @Override
-    public boolean isDisruptive() {
-        return rolling;
-    }
-
-    /** Returns whether this is a removal that may delete content that skep did not write. */
-    public boolean losesContent() {
-        return spec.entries().containsKey(LOSES_CONTENT);
-    }
-
-    /** Returns whether the host's engine may stop or restart along with a unit, although no step drains its node. */
-    public boolean skipsDrain() {
-        return spec.entries().containsKey(SKIPS_DRAIN);
-    }
-
     private SettingKind kind() {
         return SettingKinds.of(address).orElseThrow();
     }
@@ -122,6 +111,21 @@ public record ChangeSetting(
                 reading.intent().login(),
                 reading.intent().owner());
         return SettingChange.decide(kind(), address, spec, remove, reading.facts(), intent);
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        List<Effect> effects = new ArrayList<>();
+        if (rolling) {
+            effects.add(new Effect.ReconfiguresHost(target()));
+        }
+        if (spec.entries().containsKey(SKIPS_DRAIN)) {
+            effects.add(new Effect.RestartsEngine(target()));
+        }
+        if (spec.entries().containsKey(LOSES_CONTENT)) {
+            effects.add(new Effect.ErasesData(address, LossKind.CONTENT));
+        }
+        return effects;
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.skep.provision.setting;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -181,7 +181,7 @@ public final class SettingsOrder implements OrderRule {
     private static void afterDrain(StepGraph graph, Address host, Collection<List<Placed>> settings) {
         List<Node> node = graph.steps(host.node());
         node.stream()
-                .filter(step -> step.step() instanceof Step.Drain)
+                .filter(step -> step.has(Effect.DrainsNode.class))
                 .forEach(drain -> settings.stream()
                         .flatMap(List::stream)
                         .filter(each -> !each.step().remove()

@@ -201,7 +201,7 @@ public final class BackupType extends TimerType implements Diffing {
                 RunDrill.class);
     }
 
-    record InstallBackupTimer(Address address, Address target, Entries spec) implements Step {
+    record InstallBackupTimer(Address address, Address target, Entries spec) implements Step.Harmless {
         @Override
         public String title() {
             return "Install the backup timer of volume " + BackupSpec.of(spec).volume() + " on " + target.label();
@@ -220,7 +220,7 @@ public final class BackupType extends TimerType implements Diffing {
         }
     }
 
-    record RemoveBackupTimer(Address address, Address target, String volume) implements Step {
+    record RemoveBackupTimer(Address address, Address target, String volume) implements Step.Harmless {
         @Override
         public String title() {
             return "Remove the backup timer of volume " + volume + " from " + target.label();

@@ -121,7 +121,7 @@ public final class JobTimersType extends TimerType {
         return Map.of("install-job-timers", InstallJobTimers.class, "remove-timers", RemoveTimers.class);
     }
 
-    record InstallJobTimers(Address address, Entries spec) implements StepOnHost {
+    record InstallJobTimers(Address address, Entries spec) implements StepOnHost, Step.Harmless {
         @Override
         public String title() {
             return "Install the job timers on " + address.label();

@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param isNew whether the state has not had these backups before
  */
-record OpenRepository(Address address, Entries spec, boolean isNew) implements Step {
+record OpenRepository(Address address, Entries spec, boolean isNew) implements Step.Harmless {
 
     /** The same for all volumes, because two hosts that initialize one repository at once would corrupt it. */
     @Override

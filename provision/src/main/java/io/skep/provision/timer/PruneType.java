@@ -191,7 +191,7 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
         return Map.of("install-prune-timer", InstallPruneTimer.class, "remove-timers", RemoveTimers.class);
     }
 
-    record InstallPruneTimer(Address address, Entries spec) implements StepOnHost {
+    record InstallPruneTimer(Address address, Entries spec) implements StepOnHost, Step.Harmless {
         @Override
         public String title() {
             return "Install the prune timer on " + address.label();

@@ -1,11 +1,14 @@
 package io.skep.provision.timer;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +34,12 @@ public record RunBackup(Address address, Address target, String volume, String s
     @Override
     public boolean isInterruptible() {
         return true;
+    }
+
+    /** A backup may stop the services of its volume while it reads the files. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsUsers(address.as(Kinds.VOLUME)));
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
  *
  * @param stamp is new for each drill, or else the host would answer with the result of an earlier one
  */
-public record RunDrill(Address address, Address target, String volume, String stamp) implements Step {
+public record RunDrill(Address address, Address target, String volume, String stamp) implements Step.Harmless {
 
     @Override
     public String title() {

@@ -178,7 +178,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
         return commands(Entries.NONE).simulate(command, files);
     }
 
-    record RemoveTimers(Address address, String group) implements StepOnHost {
+    record RemoveTimers(Address address, String group) implements StepOnHost, Step.Harmless {
         @Override
         public String title() {
             return "Remove the " + group + " timers from " + address.label();

@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * <p>Idempotent: the step decides what to do by comparing the CA file with the spec.
  */
-public record CreateAuthority(Address address, Entries spec) implements Step {
+public record CreateAuthority(Address address, Entries spec) implements Step.Harmless {
 
     @Override
     public Address target() {

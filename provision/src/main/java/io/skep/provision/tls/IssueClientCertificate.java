@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param replaceKey whether to replace the private key too
  */
 record IssueClientCertificate(
-        Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step {
+        Address address, Entries spec, @JsonProperty("anew") boolean replaceKey) implements Step.Harmless {
 
     @Override
     public Address target() {

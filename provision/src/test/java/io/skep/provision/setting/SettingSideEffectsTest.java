@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
+import io.skep.provision.engine.StubPlanContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
 import java.nio.file.Path;
@@ -264,7 +266,10 @@ class SettingSideEffectsTest {
 
     private void expectEngine(boolean interrupted, Resource setting) throws Exception {
         String engine = host.exec("systemctl show -p MainPID docker");
-        assertThat(host.step(setting).skipsDrain()).as("plan of %s", setting).isEqualTo(interrupted);
+        assertThat(host.step(setting).effects(new StubPlanContext()).stream()
+                        .anyMatch(Effect.RestartsEngine.class::isInstance))
+                .as("plan of %s", setting)
+                .isEqualTo(interrupted);
         host.apply(setting);
         assertThat(!host.exec("systemctl show -p MainPID docker").equals(engine))
                 .as("apply of %s", setting)

@@ -34,7 +34,7 @@ import java.util.TreeMap;
  * @param prior the outputs of the previous build
  * @param revision how often the user has forced a rebuild
  */
-record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step {
+record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step.Harmless {
     static final Platform SIMULATED_PLATFORM = Platform.parse("linux/amd64");
 
     @Override

@@ -34,7 +34,7 @@ public final class BuildsBeforeDisruptions implements OrderRule {
             if (replaced.isEmpty()) {
                 graph.orderAllAfter(
                         graph.steps().stream()
-                                .filter(other -> other.step().isDisruptive())
+                                .filter(other -> other.isDisruptive())
                                 .toList(),
                         node);
             } else if (context.desiredAddresses(Kinds.NODE).stream()

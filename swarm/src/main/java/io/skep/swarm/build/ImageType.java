@@ -15,6 +15,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -360,6 +361,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         @Override
         public String title() {
             return "Remove image " + address.dashedName();
+        }
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
@@ -237,7 +238,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * Copies the images that a node is missing. A node also gets the earlier builds that a service still runs or would roll
      * back to, as far as an engine has them.
      */
-    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost {
+    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost, Step.Harmless {
         @Override
         public String title() {
             return "Copy images to " + address.label();
@@ -288,6 +289,11 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         @Override
         public String title() {
             return "Remove images from " + address.label();
+        }
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

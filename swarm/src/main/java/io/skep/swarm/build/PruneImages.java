@@ -1,6 +1,8 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -9,6 +11,7 @@ import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
 
 /**
  * Removes the older builds of a service's image from the nodes. It follows the rollout, because until then the swarm may
@@ -19,6 +22,11 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
     @Override
     public String title() {
         return "Prune old images of " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

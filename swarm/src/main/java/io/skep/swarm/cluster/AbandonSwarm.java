@@ -1,6 +1,9 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -21,6 +24,12 @@ public record AbandonSwarm(Address address) implements ClusterStep {
     @Override
     public String title() {
         return "End the swarm with its machines";
+    }
+
+    /** There is no way back from this step, although the machines go only afterward. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.ErasesData(address, LossKind.SWARM));
     }
 
     @Override

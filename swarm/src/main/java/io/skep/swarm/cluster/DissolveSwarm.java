@@ -1,6 +1,9 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -15,6 +18,7 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.SwarmOutputs;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,6 +35,11 @@ public record DissolveSwarm(Address address) implements ClusterStep {
     @Override
     public String title() {
         return "Dissolve the swarm";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.ErasesData(address, LossKind.SWARM));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.swarm.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -33,7 +34,7 @@ public record InitSwarm(
         Address address,
         Address host,
         Entries spec,
-        @JsonProperty("node") Entries nodeSpec) implements ClusterStep.OnHost {
+        @JsonProperty("node") Entries nodeSpec) implements ClusterStep.OnHost, Step.Harmless {
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
     private static final Command SHOW_ROUTES = Command.readOnly("ip", "-4", "route", "show");

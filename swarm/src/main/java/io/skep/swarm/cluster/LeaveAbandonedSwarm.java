@@ -1,6 +1,8 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -8,6 +10,7 @@ import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.NodeIdentity;
+import java.util.List;
 import java.util.Optional;
 
 /** Forces a host that outlived an interrupted destroy to leave the {@link AbandonedSwarm}, if it is still a member. */
@@ -16,6 +19,11 @@ public record LeaveAbandonedSwarm(Address address, Address host) implements Clus
     @Override
     public String title() {
         return "Make " + host.label() + " leave the swarm that was being destroyed";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.EndsMembership(host.node()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.swarm.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 public record UpdateSwarm(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removals) implements ClusterStep {
+        @JsonProperty("dropped") Entries removals) implements ClusterStep, Step.Harmless {
 
     private static final ApiPath SWARM = ApiPath.to("/swarm");
 

@@ -1,7 +1,9 @@
 package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -14,6 +16,7 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,15 +72,19 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                 : "Move " + volumes + " from " + fields.from() + " to " + host.label();
     }
 
-    @Override
-    public boolean isDisruptive() {
-        return !READER.read(spec).from().isEmpty();
-    }
-
     /** A copy can take hours. Interrupted during the pause, the step first lets the services run again. */
     @Override
     public boolean isInterruptible() {
-        return isDisruptive();
+        return !READER.read(spec).from().isEmpty();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean isInUse = LocalVolumeSpec.before(context, address)
+                .filter(before -> before.status() != LocalVolumeSpec.Status.UNDECLARED)
+                .isPresent();
+        boolean pauses = isInUse && !LocalVolumeSpec.onlyStartsKeeper(context.change(address));
+        return pauses || isInterruptible() ? List.of(new Effect.InterruptsUsers(address)) : List.of();
     }
 
     @Override

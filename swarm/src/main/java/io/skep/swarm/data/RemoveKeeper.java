@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** Removes the container that keeps the engine from removing a volume. The data stays. */
-public record RemoveKeeper(Address address, Address host, String name) implements Step {
+public record RemoveKeeper(Address address, Address host, String name) implements Step.Harmless {
 
     @Override
     public Address target() {

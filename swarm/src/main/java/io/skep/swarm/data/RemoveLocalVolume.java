@@ -1,7 +1,10 @@
 package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
@@ -24,6 +27,11 @@ public record RemoveLocalVolume(Address address, Address host, String name, bool
     @Override
     public String title() {
         return (erase ? "Erase" : "Release") + " volume " + name + " on " + host.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsUsers(address), new Effect.ErasesData(address, LossKind.VOLUME));
     }
 
     @Override

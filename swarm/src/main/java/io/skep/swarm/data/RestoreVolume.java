@@ -2,7 +2,9 @@ package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -51,6 +53,11 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
 
     private boolean isDrill() {
         return !purpose.equals(LOST) && !purpose.equals(IN_PLACE);
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return isDrill() ? List.of() : List.of(new Effect.InterruptsUsers(address));
     }
 
     @Override

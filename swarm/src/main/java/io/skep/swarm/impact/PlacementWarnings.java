@@ -3,6 +3,7 @@ package io.skep.swarm.impact;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -10,7 +11,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.impact.ServiceImpact.Effect;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.NetworkType;
@@ -50,7 +50,7 @@ public final class PlacementWarnings implements PlanCheck {
                 swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
         for (ServiceForecast forecast : swarm.services()) {
             ServiceImpact impact = forecast.impact();
-            if (impact.effects().contains(Effect.REMOVE) || (dissolved && !impact.managed())) {
+            if (impact.effects().contains(TaskStop.REMOVE) || (dissolved && !impact.managed())) {
                 continue;
             }
             String service = impact.managed()
@@ -124,11 +124,13 @@ public final class PlacementWarnings implements PlanCheck {
     }
 
     private static String cause(ServiceForecast forecast, ServiceImpact impact) {
-        if (!forecast.evicting().isEmpty()) {
+        if (!forecast.releasedHolders().isEmpty()) {
+            return "This plan lets go of the server of " + names(forecast.releasedHolders()) + ".";
+        } else if (!forecast.evicting().isEmpty()) {
             return "After this plan, " + names(forecast.evicting()) + " may no longer meet a service's constraints.";
         } else if (!forecast.interrupted().isEmpty()) {
             return "This plan drains or restarts " + names(forecast.interrupted()) + ".";
-        } else if (impact.effects().equals(List.of(Effect.SCALE_DOWN))) {
+        } else if (impact.effects().equals(List.of(TaskStop.SCALE_DOWN))) {
             return "This plan scales a service down, and the swarm chooses which tasks stop.";
         }
         return "This plan starts new tasks, and the swarm chooses their nodes.";

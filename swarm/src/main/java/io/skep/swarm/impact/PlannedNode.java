@@ -12,8 +12,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.node.OnlyManagerAddress;
-import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
@@ -33,15 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param before empty if the node joins
  * @param after empty if the node leaves
- * @param interrupted whether the plan drains the node or stops its engine, for a while or for good
  * @param hostDestroyed whether the plan removes or replaces its host
  */
-public record PlannedNode(
-        Address address,
-        Optional<NodeView> before,
-        Optional<NodeView> after,
-        boolean interrupted,
-        boolean hostDestroyed) {
+public record PlannedNode(Address address, Optional<NodeView> before, Optional<NodeView> after, boolean hostDestroyed) {
+
     /** Returns the nodes of the topology, of the state and of the survey, whether or not the plan covers them. */
     public static List<PlannedNode> all(PlanContext context) {
         Map<String, NodeView> surveyed = new TreeMap<>();
@@ -54,12 +47,12 @@ public record PlannedNode(
             Optional<NodeView> before = NodeOutputs.of(outputs)
                     .nodeId()
                     .map(surveyed::remove)
-                    .or(() -> valuesBefore(context, address)
+                    .or(() -> context.valuesBefore(address)
                             .map(values -> fromAttributes(context, address, values, outputs)));
             nodes.add(of(context, address, before));
         }
-        surveyed.forEach((id, node) -> nodes.add(
-                new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), false, false)));
+        surveyed.forEach((id, node) ->
+                nodes.add(new PlannedNode(Address.of(Kinds.NODE, id), Optional.of(node), Optional.of(node), false)));
         return nodes;
     }
 
@@ -83,29 +76,7 @@ public record PlannedNode(
         };
         planned.ifPresent(node -> putGates(node, address, LocalVolumeSpec.desired(context).values().stream()));
         Optional<NodeView> after = planned.map(NodeView::new);
-        Change engine = context.change(address.engine());
-        boolean interrupted = destroys(change)
-                || hostDestroyed
-                || destroys(engine)
-                || EngineOutage.isPlanned(context, address)
-                || OnlyManagerAddress.mayInterrupt(context, address)
-                || (after.filter(node -> node.mayBe("drain")).isPresent()
-                        && before.filter(node -> node.mayBe("drain")).isEmpty());
-        return new PlannedNode(address, before, after, interrupted && before.isPresent(), hostDestroyed);
-    }
-
-    /** Returns the attributes of a resource before the apply, or empty if it does not exist. */
-    static Optional<Entries> valuesBefore(PlanContext context, Address address) {
-        return switch (context.observed(address)) {
-            case Observed.Present present -> Optional.of(present.values());
-            case Observed.Absent _, Observed.Foreign _ -> Optional.empty();
-            case Observed.Unreachable _ ->
-                switch (context.change(address)) {
-                    case Change.Update update -> Optional.of(update.before());
-                    case Change.Delete delete -> Optional.of(delete.before());
-                    default -> context.spec(address);
-                };
-        };
+        return new PlannedNode(address, before, after, hostDestroyed);
     }
 
     private static boolean destroys(Change change) {
@@ -123,7 +94,7 @@ public record PlannedNode(
                 .filter(Set.of("generic", "provider")::contains)
                 .isEmpty();
         node.putObject("Description").put("Hostname", isNamed ? name : null);
-        valuesBefore(context, address.engine())
+        context.valuesBefore(address.engine())
                 .ifPresent(
                         engine -> NodeAttributes.putLabels(node.withObject("/Description/Engine"), engine, List.of()));
         return node;

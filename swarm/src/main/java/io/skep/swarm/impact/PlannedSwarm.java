@@ -2,12 +2,13 @@ package io.skep.swarm.impact;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
-import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -45,14 +46,21 @@ public final class PlannedSwarm {
     boolean restartsOnlyNode() {
         return survey.isPresent()
                 && nodes.size() == 1
-                && EngineOutage.isPlanned(context, nodes.getFirst().address());
+                && context.effects().has(nodes.getFirst().address().host(), Effect.EngineDown.class);
+    }
+
+    /** Returns whether the plan stops the tasks of a node, for a while or for good. */
+    boolean isInterrupted(PlannedNode node) {
+        return node.before().isPresent()
+                && (node.hostDestroyed()
+                        || context.effects().interrupts(node.address().host()));
     }
 
     /** Returns whether every service that the plan's changes of nodes could affect is known. */
     boolean isFullyKnown() {
         return survey.isPresent()
                 || nodes.stream()
-                        .noneMatch(node -> node.interrupted()
+                        .noneMatch(node -> isInterrupted(node)
                                 || (node.before().isPresent()
                                         && !(context.change(node.address()) instanceof Change.NoOp
                                                 && context.change(node.address().engine()) instanceof Change.NoOp)));
@@ -64,7 +72,7 @@ public final class PlannedSwarm {
         survey.ifPresent(read -> read.services().forEach(service -> surveyed.put(service.name(), service)));
         List<ServiceForecast> services = new ArrayList<>();
         for (Address address : context.addresses(Kinds.SERVICE)) {
-            Optional<Entries> before = PlannedNode.valuesBefore(context, address);
+            Optional<Entries> before = context.valuesBefore(address);
             Optional<SwarmService> document = before.map(_ -> surveyed.remove(ObjectNames.dockerName(address)));
             services.add(forecast(address, true, before, context.change(address), document));
         }
@@ -85,11 +93,7 @@ public final class PlannedSwarm {
             Optional<SwarmService> document) {
         return new ServiceForecast(
                 this,
-                new ServiceUpdate(
-                        address,
-                        before,
-                        change,
-                        document.filter(SwarmService::hasUnfinishedUpdate).isPresent()),
+                new ServiceUpdate(address, before, change),
                 managed,
                 document.flatMap(service -> survey.flatMap(read -> read.nodesOfTasks(service))));
     }

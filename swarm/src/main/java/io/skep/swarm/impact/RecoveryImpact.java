@@ -5,6 +5,8 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -99,6 +101,14 @@ public record RecoveryImpact(SortedSet<String> services, List<Diagnostic> warnin
                     .filter(spec -> address.is(Kinds.NODE) && NodeSpec.of(spec).isManager())
                     .<Change>map(spec -> new Change.Replace(address, spec, spec, List.of()))
                     .orElseGet(() -> new Change.NoOp(address));
+        }
+
+        @Override
+        public PlanEffects effects() {
+            return new PlanEffects(desiredAddresses(Kinds.NODE).stream()
+                    .filter(node -> change(node) instanceof Change.Replace)
+                    .<Effect>map(Effect.EndsMembership::new)
+                    .toList());
         }
     }
 }

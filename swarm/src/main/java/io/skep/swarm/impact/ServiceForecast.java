@@ -2,12 +2,14 @@ package io.skep.swarm.impact;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.impact.ServiceImpact.Effect;
+import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -78,7 +80,7 @@ final class ServiceForecast {
     }
 
     ServiceImpact impact() {
-        List<Effect> effects = effects();
+        List<TaskStop> effects = effects();
         List<String> mounted = LocalVolumes.of(before).names().stream()
                 .filter(name -> !isFollowed(name))
                 .toList();
@@ -86,7 +88,8 @@ final class ServiceForecast {
                 mounted.isEmpty() ? new SharedMounts(swarm.context(), List.of()) : SharedMounts.of(swarm.context());
         LocalVolumes volumes = new LocalVolumes(
                 mounted.stream().filter(name -> !shares.covers(name, holders)).toList());
-        Stream<Address> lostNodes = destroyedHolders().stream()
+        Stream<Address> lostNodes = holders.stream()
+                .filter(this::losesMachine)
                 .filter(_ -> !volumes.isEmpty())
                 .map(node -> node.address().host());
         List<String> attributes = new ArrayList<>(update.attributes());
@@ -116,8 +119,8 @@ final class ServiceForecast {
     }
 
     /** Returns the anonymous volumes with data whose tasks may end. A new constraint that their node meets ends none. */
-    List<String> anonymous(List<Effect> effects) {
-        boolean ends = effects.stream().anyMatch(effect -> effect != Effect.RELOCATE)
+    List<String> anonymous(List<TaskStop> effects) {
+        boolean ends = effects.stream().anyMatch(effect -> effect != TaskStop.RELOCATE)
                 || !evicting().isEmpty()
                 || (!effects.isEmpty() && !replacedOn(effects).isEmpty());
         return swarm.context().survey(ImageVolumes.class).stream()
@@ -127,32 +130,38 @@ final class ServiceForecast {
                 .toList();
     }
 
-    private List<Effect> effects() {
-        List<Effect> effects = new ArrayList<>(update.effects(swarm.context()));
-        if (update.before().isEmpty() || effects.contains(Effect.REMOVE) || effects.contains(Effect.REPLACE)) {
+    private List<TaskStop> effects() {
+        List<TaskStop> effects = new ArrayList<>();
+        if (managed && update.before().isPresent()) {
+            swarm.context()
+                    .effects()
+                    .on(update.address(), Effect.StopsTasks.class)
+                    .forEach(stop -> effects.add(stop.cause()));
+        }
+        if (update.before().isEmpty() || effects.contains(TaskStop.REMOVE) || effects.contains(TaskStop.REPLACE)) {
             return effects;
         }
         if (isMovedToAnotherNetwork()) {
-            effects.add(Effect.RESTART);
+            effects.add(TaskStop.RESTART);
         }
         if (isPausedForVolume()) {
-            effects.add(Effect.PAUSE);
+            effects.add(TaskStop.PAUSE);
         }
         if (!evicting().isEmpty()) {
-            effects.add(Effect.RELOCATE);
+            effects.add(TaskStop.RELOCATE);
         }
         if (!interrupted().isEmpty()) {
-            effects.add(Effect.RESCHEDULE);
+            effects.add(TaskStop.RESCHEDULE);
         }
         if (!hosts.isEmpty() && losesClusterVolume()) {
-            effects.add(Effect.DETACH);
+            effects.add(TaskStop.DETACH);
         }
         return effects;
     }
 
     /** Returns the nodes that go out of service under the service's tasks. */
     List<PlannedNode> interrupted() {
-        return hosts.stream().filter(PlannedNode::interrupted).toList();
+        return hosts.stream().filter(swarm::isInterrupted).toList();
     }
 
     /**
@@ -172,8 +181,15 @@ final class ServiceForecast {
                         && swarm.context().change(node.address().engine()) instanceof Change.NoOp);
     }
 
-    private List<PlannedNode> destroyedHolders() {
-        return holders.stream().filter(PlannedNode::hostDestroyed).toList();
+    private boolean losesMachine(PlannedNode node) {
+        return swarm.context().effects().has(node.address().host(), Effect.DeletesMachine.class);
+    }
+
+    /** Returns the servers that may hold the service's data, and that the plan lets go of without deleting them. */
+    List<PlannedNode> releasedHolders() {
+        return holders.stream()
+                .filter(node -> node.hostDestroyed() && !losesMachine(node))
+                .toList();
     }
 
     /** Replacing a network updates every managed service on it, even one that the plan leaves out. */
@@ -190,8 +206,7 @@ final class ServiceForecast {
                 .networks());
         return context.addresses(Kinds.NETWORK).stream()
                 .filter(network -> attached.contains(network.withoutDeposedSuffix()))
-                .anyMatch(network -> context.change(network) instanceof Change.Replace
-                        || (network.isDeposed() && context.change(network) instanceof Change.Delete));
+                .anyMatch(network -> interruptsUsersOf(network.withoutDeposedSuffix()));
     }
 
     /** Returns whether the tasks use the copy of a volume that skep has in hand, although they lack its constraint so far. */
@@ -214,9 +229,7 @@ final class ServiceForecast {
         List<String> mounted = LocalVolumeSpec.mountedBy(before);
         return !mounted.isEmpty()
                 && context.addresses(Kinds.VOLUME).stream()
-                        .filter(volume -> !(context.change(volume) instanceof Change.NoOp
-                                || context.change(volume) instanceof Change.Forget
-                                || LocalVolumeSpec.onlyStartsKeeper(context.change(volume))))
+                        .filter(this::interruptsUsersOf)
                         .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
                         .anyMatch(volume -> mounted.contains(volume.name())
                                 && volume.status() != LocalVolumeSpec.Status.UNDECLARED);
@@ -231,16 +244,15 @@ final class ServiceForecast {
         return !sources.isEmpty()
                 && context.addresses(Kinds.VOLUME).stream()
                         .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
-                                || PlannedNode.valuesBefore(context, volume)
+                                || context.valuesBefore(volume)
                                         .flatMap(values -> VolumeSpec.of(values).group())
                                         .filter(group -> sources.contains("group:" + group))
                                         .isPresent())
-                        .anyMatch(volume -> switch (context.change(volume)) {
-                            case Change.Delete _, Change.Replace _ -> true;
-                            case Change.Update change ->
-                                VolumeSpec.of(change.after()).mayBeDrained();
-                            case Change.NoOp _, Change.Create _, Change.Forget _ -> false;
-                        });
+                        .anyMatch(volume -> interruptsUsersOf(volume.withoutDeposedSuffix()));
+    }
+
+    private boolean interruptsUsersOf(Address volumeOrNetwork) {
+        return swarm.context().effects().has(volumeOrNetwork, Effect.InterruptsUsers.class);
     }
 
     /** Returns the local data that the service no longer mounts after the apply. */
@@ -261,9 +273,12 @@ final class ServiceForecast {
     }
 
     /** Returns whether a task may start on another node than the one with its data, or stop while others run on. */
-    boolean mayLeaveData(List<Effect> effects) {
+    boolean mayLeaveData(List<TaskStop> effects) {
         if (update.after().isEmpty()) {
             return false;
+        }
+        if (!releasedHolders().isEmpty()) {
+            return true;
         }
         List<PlannedNode> receivers = receivers(next);
         if (isResumed(receivers)) {
@@ -278,7 +293,7 @@ final class ServiceForecast {
         return differ(displacing, receivers)
                 || differ(displacing, receivers(former))
                 || differ(replacedOn(effects), receivers)
-                || (effects.contains(Effect.SCALE_DOWN) && after.hasLastingTasks() && hosts.size() > 1);
+                || (effects.contains(TaskStop.SCALE_DOWN) && after.hasLastingTasks() && hosts.size() > 1);
     }
 
     /** Returns whether the plan gives tasks to a service that has none, because it was scaled to 0 or had no node. */
@@ -305,10 +320,10 @@ final class ServiceForecast {
      * Returns the nodes on which the service's own update replaces tasks. Only here does it count where the tasks were
      * found: constraining a service to the node that has its data must not look like a risk to that data.
      */
-    private List<PlannedNode> replacedOn(List<Effect> effects) {
+    private List<PlannedNode> replacedOn(List<TaskStop> effects) {
         List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
         List<PlannedNode> running = before.mode().isJob() ? holders : found.isEmpty() ? hosts : found;
-        if (effects.contains(Effect.RESTART) || effects.contains(Effect.REPLACE)) {
+        if (effects.contains(TaskStop.RESTART) || effects.contains(TaskStop.REPLACE)) {
             return running;
         }
         Placement exact = Placement.of(after);
@@ -332,7 +347,7 @@ final class ServiceForecast {
     }
 
     /** Returns whether the plan deploys the service, or takes nodes from it, so that some task has no node. */
-    private boolean isUnplaceable(List<Effect> effects) {
+    private boolean isUnplaceable(List<TaskStop> effects) {
         if (update.after().isEmpty()
                 || !after.hasLastingTasks()
                 || (!update.deploys() && effects.isEmpty())
@@ -341,10 +356,10 @@ final class ServiceForecast {
         }
         long capacity =
                 swarm.capacities(next).stream().mapToLong(Long::longValue).sum();
-        if (!effects.contains(Effect.RESTART) && !effects.contains(Effect.REPLACE)) {
+        if (!effects.contains(TaskStop.RESTART) && !effects.contains(TaskStop.REPLACE)) {
             // A paused node takes no tasks, but keeps those that it has.
             capacity += hosts.stream()
-                    .filter(node -> !node.interrupted())
+                    .filter(node -> !swarm.isInterrupted(node))
                     .flatMap(node -> node.after().stream())
                     .filter(state -> state.mayBe("pause"))
                     .mapToLong(next::capacityOf)

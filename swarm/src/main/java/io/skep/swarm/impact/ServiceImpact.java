@@ -1,5 +1,6 @@
 package io.skep.swarm.impact;
 
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public record ServiceImpact(
         Address service,
         boolean managed,
-        List<Effect> effects,
+        List<TaskStop> effects,
         List<String> attributes,
         List<String> volumes,
         List<String> leftBehind,
@@ -29,36 +30,6 @@ public record ServiceImpact(
 
     /** Precedes the path of an anonymous volume in {@link #leftBehind}. No volume's name has a space, and a bind source starts with a slash. */
     static final String ANONYMOUS = "the anonymous volume at ";
-    /** What happens to the tasks. */
-    public enum Effect {
-        /** The service is removed. */
-        REMOVE("remove"),
-        /** The service is removed and created again, so it is down in between. */
-        REPLACE("replace"),
-        /** A rolling update replaces every task. */
-        RESTART("restart"),
-        /** The tasks stop while a declared volume that they mount is moved, restored or replaced. */
-        PAUSE("pause"),
-        /** The service's placement or a node changes, so the swarm stops the tasks whose nodes no longer qualify. */
-        RELOCATE("relocate"),
-        /** The service may have tasks on a node that goes out of service. */
-        RESCHEDULE("reschedule"),
-        /** A cluster volume that the service mounts is drained, which stops the tasks that use it. */
-        DETACH("detach"),
-        /** The service gets fewer replicas. The swarm chooses which tasks stop. */
-        SCALE_DOWN("scale_down");
-
-        private final String key;
-
-        Effect(String key) {
-            this.key = key;
-        }
-
-        /** Returns the name that saved plans and JSON output use. */
-        public String key() {
-            return key;
-        }
-    }
 
     public ServiceImpact {
         effects = effects.stream().distinct().sorted().toList();
@@ -78,7 +49,9 @@ public record ServiceImpact(
         return Entries.NONE
                 .with("address", Values.text(service.toString()))
                 .with("managed", Values.bool(managed))
-                .with("effects", Values.texts(effects.stream().map(Effect::key).toList()))
+                .with(
+                        "effects",
+                        Values.texts(effects.stream().map(TaskStop::key).toList()))
                 .with("attributes", Values.texts(attributes))
                 .with("volumes", Values.texts(volumes))
                 .with("left_behind", Values.texts(leftBehind))
@@ -103,7 +76,7 @@ public record ServiceImpact(
             return new ServiceImpact(
                     Address.parse(address),
                     managed,
-                    Stream.of(Effect.values())
+                    Stream.of(TaskStop.values())
                             .filter(effect -> effects.contains(effect.key()))
                             .toList(),
                     attributes,

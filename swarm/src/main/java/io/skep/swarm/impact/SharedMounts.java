@@ -1,7 +1,7 @@
 package io.skep.swarm.impact;
 
-import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
@@ -35,7 +35,7 @@ record SharedMounts(PlanContext context, List<Share> shares) {
     static SharedMounts of(PlanContext context) {
         List<Share> shares = new ArrayList<>();
         for (Address mount : context.addresses(Kinds.MOUNT)) {
-            PlannedNode.valuesBefore(context, mount).map(Fields.READER::read).ifPresent(fields -> {
+            context.valuesBefore(mount).map(Fields.READER::read).ifPresent(fields -> {
                 Matcher server = SERVER.matcher(fields.device());
                 if (server.matches()) {
                     shares.add(new Share(
@@ -64,10 +64,8 @@ record SharedMounts(PlanContext context, List<Share> shares) {
                 .map(Share::server)
                 .toList();
         return context.addresses(Kinds.HOST).stream()
-                .filter(host ->
-                        context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace)
-                .filter(host -> context.observed(host) instanceof Observed.Present(Entries values, Entries outputs)
-                        && !HostOutputs.of(values).driver().equals(Optional.of("generic"))
+                .filter(host -> context.effects().has(host, Effect.DeletesMachine.class))
+                .filter(host -> context.observed(host) instanceof Observed.Present(Entries _, Entries outputs)
                         && Stream.of(
                                         HostOutputs.of(outputs).address(),
                                         HostOutputs.of(outputs).privateAddress())

@@ -2,6 +2,8 @@ package io.skep.swarm.legacy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -9,6 +11,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -29,6 +32,11 @@ public record RemoveLegacyContainer(
     /** Returns the role of the container. */
     public LegacyRole role() {
         return LegacyRole.valueOf(roleName.toUpperCase(Locale.ROOT));
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.skep.swarm.legacy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -40,6 +42,12 @@ public record RunLegacyContainer(
 
     private LegacyRole role() {
         return LegacyRole.valueOf(roleName.toUpperCase(Locale.ROOT));
+    }
+
+    /** A container that differs from its spec is created again. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -195,6 +196,12 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     + target().label();
         }
 
+        /** A network that differs from its spec is created again. */
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address));
+        }
+
         @Override
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             Entries desired = context.resolve(spec);
@@ -241,6 +248,11 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         @Override
         public String title() {
             return "Remove config network " + name + " from " + target().label();
+        }
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
@@ -14,6 +16,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,6 +33,12 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
     @Override
     public String title() {
         return "Create network " + dockerName();
+    }
+
+    /** A custom ingress network takes the place of the default one, and a network that gets no addresses is removed again. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -29,6 +31,11 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
     @Override
     public String title() {
         return "Detach services from network " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsUsers(address));
     }
 
     @Override

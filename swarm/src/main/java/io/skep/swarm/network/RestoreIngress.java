@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -10,7 +11,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
 
 /** Recreates the default ingress network after a custom ingress network has been removed. */
-public record RestoreIngress(Address address) implements ObjectStep {
+public record RestoreIngress(Address address) implements ObjectStep, Step.Harmless {
 
     @Override
     public String title() {

@@ -20,6 +20,7 @@ import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.node.membership.RemoveBrokenJoin;
 import io.skep.swarm.node.membership.RenewAddresses;
 import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.StaleAddress;
 import io.skep.swarm.node.membership.UnlockNode;
 import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -128,7 +129,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
         // is stale.
         boolean interrupted = context.isPending(address) && context.observed(address) instanceof Observed.Present;
         return interrupted
-                        || (OnlyManagerAddress.staleManager(context).isPresent()
+                        || (StaleAddress.planned(context).isPresent()
                                 && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))
                 : List.of();

@@ -8,7 +8,6 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -22,11 +21,11 @@ import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.node.membership.StaleAddress;
 import io.skep.swarm.node.membership.UpdateManagerAddress;
 import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -86,36 +85,14 @@ public final class OnlyManagerAddress {
         return needed ? List.of(step(change.address(), change.address(), context)) : List.of();
     }
 
-    /**
-     * Returns whether the plan may stop tasks on a node while it updates the manager's address. The manager's tasks restart
-     * or lose its role for a moment, and so may those of the worker that stands in for it.
-     */
-    public static boolean mayInterrupt(PlanContext context, Address node) {
-        return staleManager(context)
-                .filter(manager -> (context.change(manager) instanceof Change.Update update
-                                && !updateSteps(update, context).isEmpty())
-                        || (manager.equals(node)
-                                && context.desiredAddresses(Kinds.NODE).stream()
-                                        .anyMatch(other -> NodeJoin.joins(context, other))))
-                .isPresent();
-    }
-
     /** Returns the step that precedes a join, if the node would otherwise be sent to the manager's previous address. */
     static List<Step> stepsBeforeJoin(Address node, PlanContext context) {
-        return staleManager(context)
+        return StaleAddress.planned(context)
                 .filter(manager -> context.observed(manager) instanceof Observed.Present(Entries values, Entries _)
                         && (ObservedNode.of(values).moved()
                                 || ObservedNode.of(values).workersCutOff()))
                 .map(manager -> List.of(step(node, manager, context)))
                 .orElse(List.of());
-    }
-
-    /** Returns the manager whose address in the Raft log is not that of its host, after a move or a restore. */
-    static Optional<Address> staleManager(PlanContext context) {
-        return Cluster.principalManager(context)
-                .map(Address::node)
-                .filter(node -> context.observed(node) instanceof Observed.Present(Entries values, Entries _)
-                        && isStale(values));
     }
 
     private static Step step(Address node, Address manager, PlanContext context) {

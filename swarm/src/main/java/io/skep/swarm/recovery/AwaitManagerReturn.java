@@ -1,6 +1,7 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -12,7 +13,7 @@ import io.skep.swarm.node.membership.UnlockNode;
  *
  * @param address the address of the node
  */
-public record AwaitManagerReturn(Address address) implements ClusterStep.OnHost {
+public record AwaitManagerReturn(Address address) implements ClusterStep.OnHost, Step.Harmless {
 
     @Override
     public String title() {

@@ -2,6 +2,7 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -21,7 +22,7 @@ import io.skep.swarm.manager.SwarmDirectory;
 public record CopyRaft(
         Address address,
         Address host,
-        @JsonProperty("stamp") String timestamp) implements ClusterStep.OnHost {
+        @JsonProperty("stamp") String timestamp) implements ClusterStep.OnHost, Step.Harmless {
 
     @Override
     public String title() {

@@ -1,6 +1,7 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -18,7 +19,7 @@ import java.util.Map;
  * @param address the manager's node
  * @param survivorId the node ID of the remaining manager, which a restored host takes from the host that was backed up
  */
-public record ExpelNode(Address address, String survivorId) implements ClusterStep {
+public record ExpelNode(Address address, String survivorId) implements ClusterStep, Step.Harmless {
 
     @Override
     public String title() {

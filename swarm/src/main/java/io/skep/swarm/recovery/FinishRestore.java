@@ -1,6 +1,7 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -16,7 +17,7 @@ import io.skep.swarm.manager.HostEngines;
  * @param host the host on which the swarm was restored
  * @param sha256 the checksum of the restored archive
  */
-public record FinishRestore(Address address, Address host, String sha256) implements ClusterStep.OnHost {
+public record FinishRestore(Address address, Address host, String sha256) implements ClusterStep.OnHost, Step.Harmless {
 
     @Override
     public String title() {

@@ -2,6 +2,8 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -14,6 +16,7 @@ import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,6 +43,11 @@ public record ForceNewCluster(
     @Override
     public String title() {
         return "Make " + host.label() + " the only manager";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsNode(host.node()));
     }
 
     @Override

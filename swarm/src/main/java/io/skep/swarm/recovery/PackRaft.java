@@ -2,6 +2,8 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -37,6 +39,11 @@ public record PackRaft(
     @Override
     public String title() {
         return "Stop the engine on " + address.label() + ", archive its Raft log and restart it";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RestartsEngine(target().host()));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,6 +13,7 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Removes the nodes that can no longer rejoin a recovered swarm, so that no stale entries remain. These are the other
@@ -38,6 +41,12 @@ public record RemoveLostNodes(
         return scope.equals(ALL)
                 ? "Remove all other nodes from the node list"
                 : "Remove the other managers from the node list";
+    }
+
+    /** The nodes are known only once the swarm has a leader, so the subject is the swarm. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.EndsMembership(address));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -13,7 +14,7 @@ import io.skep.swarm.manager.HostEngines;
  *
  * @param address the address of the node
  */
-public record RemoveRemoteArchive(Address address) implements ClusterStep.OnHost {
+public record RemoveRemoteArchive(Address address) implements ClusterStep.OnHost, Step.Harmless {
 
     @Override
     public String title() {

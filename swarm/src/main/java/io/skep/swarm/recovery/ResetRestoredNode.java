@@ -1,6 +1,8 @@
 package io.skep.swarm.recovery;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -11,6 +13,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeSpec;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Gives a restored node the labels and availability of its own host in place of those in the backup, and then lets the
@@ -27,6 +30,11 @@ public record ResetRestoredNode(Address address, Entries spec) implements Cluste
     @Override
     public String title() {
         return "Give " + address.label() + " its own labels and availability";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.UpdatesNode(address));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.skep.swarm.recovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -11,6 +13,7 @@ import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
+import java.util.List;
 
 /**
  * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. The previous directory is kept next to it. Fails if the host is in another swarm.
@@ -29,6 +32,11 @@ public record UnpackRaft(
     @Override
     public String title() {
         return "Extract the backup on " + host.label() + " and restart the engine from it";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RestartsEngine(host));
     }
 
     @Override

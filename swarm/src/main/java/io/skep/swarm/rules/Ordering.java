@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hook.HookEvent;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.resource.Address;
@@ -147,7 +148,7 @@ final class Ordering {
         return context.change(host) instanceof Change.Update update
                 && update.differences().stream()
                         .noneMatch(difference -> difference.path().equals("ready"))
-                && graph.steps(host).stream().anyMatch(step -> step.step() instanceof Step.AwaitHost);
+                && graph.steps(host).stream().anyMatch(step -> step.has(Effect.RestartsMachine.class));
     }
 
     /**
@@ -173,7 +174,7 @@ final class Ordering {
                 || step instanceof LeaveSwarm
                 || step instanceof RemoveBrokenJoin
                 || step instanceof RemoveNode
-                || (isMembershipHook(step) && step.isDisruptive());
+                || (isMembershipHook(step) && isBeforeDrain(step));
     }
 
     private static boolean isAdditionStep(Step step) {
@@ -182,7 +183,7 @@ final class Ordering {
                 || step instanceof ApplyNodeSettings
                 || step instanceof PromoteNode
                 || step instanceof RenewAddresses
-                || (isMembershipHook(step) && !step.isDisruptive());
+                || (isMembershipHook(step) && !isBeforeDrain(step));
     }
 
     /** Returns whether a step is a hook around a node that joins or leaves, rather than one that stays a member. */
@@ -194,5 +195,9 @@ final class Ordering {
     /** Returns whether a step is one of those that end a node's outage: its check, and the hooks that follow. */
     static boolean endsOutage(Step step) {
         return step instanceof CheckUpgraded || (step instanceof RunHook hook && hook.isFor(HookEvent.AFTER_RETURN));
+    }
+
+    private static boolean isBeforeDrain(Step step) {
+        return step instanceof RunHook hook && hook.isFor(HookEvent.BEFORE_DRAIN);
     }
 }

@@ -74,7 +74,7 @@ public final class ProviderResourcesAroundHosts implements OrderRule {
                     .collect(Collectors.groupingBy(node -> node.step().target()));
             for (Address host : context.addresses(Kinds.HOST)) {
                 graph.steps(host.node()).stream()
-                        .filter(node -> node.step().isDisruptive())
+                        .filter(node -> node.isDisruptive())
                         .findFirst()
                         .ifPresent(disruptions::add);
             }

@@ -9,7 +9,7 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.document.SwarmService;
 import io.skep.swarm.impact.PlannedSwarm;
-import io.skep.swarm.impact.ServiceUpdate;
+import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.placement.TaskClaim;

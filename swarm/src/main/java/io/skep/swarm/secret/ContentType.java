@@ -166,7 +166,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
     record LabelContent(
             Address address,
             Entries spec,
-            @JsonProperty("dropped") Entries removedLabels) implements ObjectStep {
+            @JsonProperty("dropped") Entries removedLabels) implements ObjectStep, Step.Harmless {
 
         @Override
         public String title() {

@@ -1,6 +1,7 @@
 package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a secret or config, unless this topology already owns one with the same content. */
-public record CreateContent(Address address, Entries spec) implements ObjectStep {
+public record CreateContent(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     @Override
     public String title() {

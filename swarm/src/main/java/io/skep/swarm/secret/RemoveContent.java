@@ -1,8 +1,12 @@
 package io.skep.swarm.secret;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
@@ -11,6 +15,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
@@ -25,6 +30,14 @@ public record RemoveContent(Address address) implements ObjectStep {
     @Override
     public String title() {
         return "Remove " + address.kind() + " " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(
+                address.is(Kinds.SECRET)
+                        ? new Effect.ErasesData(address, LossKind.SECRET)
+                        : new Effect.RemovesObject(address));
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *
  * @param spec the attributes of the replacement that the plan knows; the others may not exist before the removal
  */
-public record CheckServiceImage(Address address, Entries spec) implements ObjectStep {
+public record CheckServiceImage(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     /** Returns the check for a new image that the plan has not resolved. */
     static Optional<Step> before(Change.Replace replace) {

@@ -1,6 +1,8 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -16,6 +18,7 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,6 +28,11 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
     @Override
     public String title() {
         return "Create service " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return ServiceUpdate.effects(address, context);
     }
 
     @Override

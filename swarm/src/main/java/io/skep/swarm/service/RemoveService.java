@@ -1,6 +1,10 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -31,6 +35,12 @@ public record RemoveService(Address address) implements ObjectStep {
     @Override
     public boolean isInterruptible() {
         return true;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean returns = context.change(address) instanceof Change.Replace;
+        return List.of(new Effect.StopsTasks(address, returns ? TaskStop.REPLACE : TaskStop.REMOVE));
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.skep.swarm.service;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -12,6 +15,7 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.TaskSpread;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ForcedUpdates;
+import java.util.List;
 
 /**
  * Forces a rolling update of an unevenly spread service so that the swarm reschedules its tasks, and waits for it to
@@ -31,6 +35,11 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
     @Override
     public String title() {
         return "Rebalance the tasks of service " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.StopsTasks(address, TaskStop.RESTART));
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.skep.swarm.volume;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -10,6 +13,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +27,11 @@ public record RemoveVolume(Address address) implements ObjectStep {
     @Override
     public String title() {
         return "Remove volume " + dockerName();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.InterruptsUsers(address), new Effect.ErasesData(address, LossKind.VOLUME));
     }
 
     @Override

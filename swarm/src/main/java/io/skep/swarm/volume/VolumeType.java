@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -87,7 +88,7 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
     }
 
     /** Creates a cluster volume, unless this topology already owns it. The CSI plugin then provisions the storage. */
-    record CreateVolume(Address address, Entries spec) implements ObjectStep {
+    record CreateVolume(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
         @Override
         public String title() {
@@ -120,6 +121,11 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
         @Override
         public String title() {
             return "Update volume " + dockerName();
+        }
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return VolumeSpec.of(spec).mayBeDrained() ? List.of(new Effect.InterruptsUsers(address)) : List.of();
         }
 
         @Override

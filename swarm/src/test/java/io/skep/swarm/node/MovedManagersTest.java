@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -58,7 +59,9 @@ class MovedManagersTest {
 
         assertThat(Diffing.of(fleet.node).reviseDifferences(List.of(), valuesOf(A)))
                 .isEmpty();
-        assertThat(OnlyManagerAddress.mayInterrupt(plan, A)).isFalse();
+        assertThat(OnlyManagerAddress.updateSteps(
+                        new Change.Update(A, valuesOf(A), Fleet.spec("manager"), List.of()), plan))
+                .isEmpty();
 
         Change.Create join = new Change.Create(B, Fleet.spec("worker"), false);
         fleet.context.run(
@@ -66,7 +69,9 @@ class MovedManagersTest {
 
         assertThat(raftAddresses()).containsExactly("10.9.0.1:2377");
         assertThat(fleet.engine("a").member().nodeId()).isEqualTo(id);
-        assertThat(OnlyManagerAddress.mayInterrupt(plan, A)).isTrue();
+        assertThat(fleet.node.createSteps(join, plan))
+                .flatMap(step -> step.effects(plan))
+                .contains(new Effect.InterruptsNode(A));
     }
 
     @Test

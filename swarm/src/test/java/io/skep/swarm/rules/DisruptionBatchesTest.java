@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -218,6 +220,12 @@ class DisruptionBatchesTest {
 
     /** A stand-in for a step from another module. The rules use only its address. */
     private record Install(Address address) implements Step {
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RestartsEngine(address.host()));
+        }
+
         @Override
         public Address target() {
             return address;

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -33,6 +35,12 @@ class LockedManagersTest {
 
     /** A stand-in for an engine change that restarts the engine. */
     record Restart(Address address) implements Step {
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RestartsEngine(address.host()));
+        }
+
         @Override
         public Address target() {
             return address;

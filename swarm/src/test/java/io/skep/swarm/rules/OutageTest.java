@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
@@ -148,7 +150,7 @@ class OutageTest {
         return Address.of("host", name);
     }
 
-    /** A stand-in for steps from other modules. The rules use only their address and name. */
+    /** A stand-in for steps from other modules. The rules use only their address and effects. */
     private interface ExternalStep extends Step {
         @Override
         default Address target() {
@@ -166,9 +168,23 @@ class OutageTest {
         }
     }
 
-    private record Configure(Address address) implements ExternalStep {}
+    private record Configure(Address address) implements ExternalStep {
 
-    private record CreateHost(Address address) implements ExternalStep {}
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RestartsEngine(address.host()));
+        }
+    }
 
-    private record ReachHost(Address address) implements ExternalStep, Step.AwaitHost {}
+    private record CreateHost(Address address) implements ExternalStep {
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            boolean wasDown = context.differences(address).stream()
+                    .anyMatch(difference -> difference.path().equals("ready"));
+            return List.of(wasDown ? new Effect.StartsMachine(address) : new Effect.RestartsMachine(address));
+        }
+    }
+
+    private record ReachHost(Address address) implements ExternalStep, Step.Harmless {}
 }

@@ -6,7 +6,9 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
@@ -373,7 +375,7 @@ class RulesTest {
     }
 
     /** A stand-in for a step from another module. The rules use only its address. */
-    private record Configure(Address address) implements Step {
+    private record Configure(Address address) implements Step.Harmless {
         @Override
         public Address target() {
             return address;
@@ -391,6 +393,12 @@ class RulesTest {
     }
 
     private record Restart(Address address) implements Step {
+
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RestartsEngine(address.host()));
+        }
+
         @Override
         public Address target() {
             return address;

@@ -21,12 +21,12 @@ import java.util.TreeSet;
 final class TestStepGraph implements StepGraph {
 
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<Node, Set<Node>> dependencies = new HashMap<>();
+    private final Map<String, Set<String>> dependencies = new HashMap<>();
 
     TestStepGraph with(List<? extends Step> steps) {
         Node last = null;
         for (Step step : steps) {
-            Node node = new Node(step.address() + ":" + step.getClass().getSimpleName(), step);
+            Node node = new Node(step.address() + ":" + step.getClass().getSimpleName(), step, List.of());
             nodes.add(node);
             if (last != null) {
                 orderAfter(node, last);
@@ -37,6 +37,7 @@ final class TestStepGraph implements StepGraph {
     }
 
     List<Diagnostic> applyRules(PlanContext context, OrderRule... rules) {
+        nodes.replaceAll(node -> new Node(node.id(), node.step(), node.step().effects(context)));
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (OrderRule rule : rules) {
             diagnostics.addAll(rule.apply(this, context));
@@ -56,8 +57,8 @@ final class TestStepGraph implements StepGraph {
         nodes.forEach(node -> remaining.add(node.id()));
         while (!remaining.isEmpty()) {
             String next = remaining.stream()
-                    .filter(id -> dependencies.getOrDefault(findNode(id), Set.of()).stream()
-                            .noneMatch(earlier -> remaining.contains(earlier.id())))
+                    .filter(id ->
+                            dependencies.getOrDefault(id, Set.of()).stream().noneMatch(remaining::contains))
                     .findFirst()
                     .orElseThrow();
             remaining.remove(next);
@@ -87,12 +88,12 @@ final class TestStepGraph implements StepGraph {
         if (later.equals(earlier) || comesAfter(/* later= */ earlier, /* earlier= */ later)) {
             throw new IllegalStateException("dependency cycle: " + later.id() + " after " + earlier.id());
         }
-        dependencies.computeIfAbsent(later, _ -> new HashSet<>()).add(earlier);
+        dependencies.computeIfAbsent(later.id(), _ -> new HashSet<>()).add(earlier.id());
     }
 
     @Override
     public boolean comesAfter(Node later, Node earlier) {
-        return dependencies.getOrDefault(later, Set.of()).stream()
-                .anyMatch(step -> step.equals(earlier) || comesAfter(step, earlier));
+        return dependencies.getOrDefault(later.id(), Set.of()).stream()
+                .anyMatch(id -> id.equals(earlier.id()) || comesAfter(findNode(id), earlier));
     }
 }

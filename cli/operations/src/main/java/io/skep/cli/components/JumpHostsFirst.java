@@ -34,7 +34,7 @@ final class JumpHostsFirst implements OrderRule {
                     .filter(node ->
                             !node.host().equals(outage.host()) && context.observed(node) instanceof Observed.Present)
                     .map(graph::steps)
-                    .filter(steps -> steps.stream().anyMatch(node -> node.step().isDisruptive()))
+                    .filter(steps -> steps.stream().anyMatch(node -> node.isDisruptive()))
                     .map(List::getFirst)
                     .toList();
             graph.orderAllAfter(turns, outage.end());

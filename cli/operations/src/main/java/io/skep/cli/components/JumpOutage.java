@@ -4,9 +4,9 @@ import io.skep.drivers.host.BackingVm;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.HostRoute;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.List;
@@ -33,7 +33,9 @@ record JumpOutage(Address host, List<Node> starts, Node end) {
     private static Optional<JumpOutage> of(StepGraph graph, PlanContext context, Address host) {
         List<Node> steps = graph.steps(host);
         if (!(context.change(host) instanceof Change.Replace)
-                && steps.stream().noneMatch(node -> node.step() instanceof Step.AwaitHost)) {
+                && steps.stream()
+                        .noneMatch(node ->
+                                node.has(Effect.RestartsMachine.class) || node.has(Effect.StartsMachine.class))) {
             return Optional.empty();
         }
         Stream<Address> machine =

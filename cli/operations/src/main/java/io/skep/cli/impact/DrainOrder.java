@@ -1,14 +1,12 @@
 package io.skep.cli.impact;
 
 import io.skep.cli.impact.PlanImpact.Drain;
-import io.skep.cli.impact.PlanImpact.DrainPurpose;
-import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Values;
-import io.skep.swarm.node.drain.DrainForUpgrade;
-import io.skep.swarm.node.drain.DrainNode;
-import io.skep.swarm.node.membership.ApplyNodeSettings;
+import io.skep.swarm.manager.NodeSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Sorts the drains of a plan into batches: a drain is in the batch after the last drain that it waits for. */
 final class DrainOrder {
@@ -34,13 +33,17 @@ final class DrainOrder {
                     .max()
                     .orElse(0);
             Optional<DrainPurpose> purpose =
-                    purpose(planned, index).filter(found -> !onlyNode || found != DrainPurpose.RESTART);
+                    purpose(planned).filter(found -> !onlyNode || found != DrainPurpose.RESTART);
             if (purpose.isPresent() && drained.add(planned.step().address())) {
                 if (begun == batches.size()) {
                     batches.add(new ArrayList<>());
                 }
                 Address node = planned.step().address();
-                batches.get(begun).add(new Drain(node, purpose.get(), PlanIndex.isManager(index.before(node))));
+                batches.get(begun)
+                        .add(new Drain(
+                                node,
+                                purpose.get(),
+                                NodeSpec.of(index.before(node)).isManager()));
                 begun++;
             }
             batchesBegun.put(planned.id(), begun);
@@ -49,21 +52,10 @@ final class DrainOrder {
         return batches;
     }
 
-    private static Optional<DrainPurpose> purpose(PlannedStep planned, PlanIndex index) {
-        Change change = index.change(planned.step().address());
-        return switch (PlanIndex.unwrap(planned)) {
-            case DrainForUpgrade _ -> Optional.of(DrainPurpose.RESTART);
-            case DrainNode _ ->
-                Optional.of(change instanceof Change.Replace ? DrainPurpose.REPLACE : DrainPurpose.REMOVE);
-            case ApplyNodeSettings _ when setsAvailabilityToDrain(change) -> Optional.of(DrainPurpose.AVAILABILITY);
-            default -> Optional.empty();
-        };
-    }
-
-    private static boolean setsAvailabilityToDrain(Change change) {
-        return change instanceof Change.Update update
-                && update.differences().stream()
-                        .anyMatch(difference -> difference.path().equals("availability")
-                                && difference.after().equals(Values.text("drain")));
+    private static Optional<DrainPurpose> purpose(PlannedStep planned) {
+        return planned.effects().stream()
+                .flatMap(effect ->
+                        effect instanceof Effect.DrainsNode drain ? Stream.of(drain.purpose()) : Stream.empty())
+                .findFirst();
     }
 }

@@ -2,19 +2,20 @@ package io.skep.cli.impact;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanIndex;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * What applying a plan does to a running cluster, derived from the plan's steps, their order and its forecast
+ * What applying a plan does to a running cluster, derived from the effects of the plan's steps, their order and its forecast
  * for the services. For a plan that was saved without a forecast, one is made from its changes.
  *
  * @param drains the drained nodes in batches; the nodes of one batch may be out of service together
@@ -34,18 +35,6 @@ public record PlanImpact(
     /** A node whose tasks are stopped. */
     public record Drain(Address node, DrainPurpose purpose, boolean manager) {}
 
-    /** Why a node is drained. */
-    public enum DrainPurpose {
-        /** The node returns after its engine or host has restarted. */
-        RESTART,
-        /** The node leaves the swarm and joins again. */
-        REPLACE,
-        /** The node leaves the swarm. */
-        REMOVE,
-        /** The topology sets the node's availability to {@code drain}. */
-        AVAILABILITY
-    }
-
     public PlanImpact {
         drains = drains.stream().map(List::copyOf).toList();
         undrainedRestarts = List.copyOf(undrainedRestarts);
@@ -56,32 +45,27 @@ public record PlanImpact(
     /** Computes the impact of a plan. Contacts no host. */
     public static PlanImpact of(Plan plan) {
         PlanIndex index = new PlanIndex(plan);
+        PlanEffects effects = index.effects();
         SwarmImpact swarm = SwarmImpact.fromStored(plan.metadata().forecasts()).orElseGet(() -> SwarmImpact.of(index));
-        List<List<Drain>> drains = DrainOrder.of(index, swarm.onlyNode());
-        Set<Address> drained =
-                drains.stream().flatMap(List::stream).map(Drain::node).collect(Collectors.toSet());
-        Stream<Address> changed = plan.steps().stream()
-                .map(step -> step.step().address())
-                .filter(address ->
-                        index.interruptsEngine(address) && (swarm.onlyNode() || !drained.contains(address.node())))
-                .map(address -> address.host());
-        List<Address> undrained = Stream.concat(
-                        changed, plan.steps().stream().flatMap(step -> PlanIndex.interruptedBy(step).stream()))
-                .distinct()
-                .sorted()
+        List<Address> undrained = effects.subjects(Effect.EngineDown.class).stream()
+                .filter(host -> swarm.onlyNode() || !isDrainedMeanwhile(host, index))
                 .toList();
         return new PlanImpact(
-                drains,
+                DrainOrder.of(index, swarm.onlyNode()),
                 undrained,
                 swarm,
                 QuorumMargin.of(index),
-                PermanentLoss.of(index, swarm),
+                PermanentLoss.of(effects, swarm),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),
-                plan.changes().stream()
-                        .filter(Change.Update.class::isInstance)
-                        .map(Change::address)
-                        .filter(address -> Kinds.isProviderResource(address.kind()))
-                        .toList());
+                List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)));
+    }
+
+    /** Returns whether a host's node is drained, and comes back on the same machine. A server that leaves has restarts of its own. */
+    private static boolean isDrainedMeanwhile(Address host, PlanIndex index) {
+        return index.effects().on(host.node(), Effect.DrainsNode.class).stream()
+                .anyMatch(drain -> drain.purpose() == DrainPurpose.RESTART
+                        || (drain.purpose() == DrainPurpose.REPLACE
+                                && !(index.change(host) instanceof Change.Replace)));
     }
 
     /** Returns the services whose tasks may stop. */
@@ -97,7 +81,7 @@ public record PlanImpact(
         return swarm.services().stream()
                 .filter(service -> !service.stranded().isEmpty())
                 .filter(service -> losses.stream()
-                        .noneMatch(loss -> loss.kind() == PermanentLoss.Kind.LOCAL_VOLUMES
+                        .noneMatch(loss -> loss.kind() == LossKind.LOCAL_VOLUMES
                                 && loss.address().equals(service.service())))
                 .toList();
     }

@@ -2,18 +2,16 @@ package io.skep.cli.impact;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
-import io.skep.swarm.node.drain.CheckUpgraded;
-import io.skep.swarm.node.membership.DemoteNode;
-import io.skep.swarm.node.membership.JoinNode;
-import io.skep.swarm.node.membership.PromoteNode;
-import io.skep.swarm.node.membership.UnlockNode;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +36,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
     /** Replays the steps in the plan's order. One order is enough, because the rules put managers in sequence. */
     static Optional<QuorumMargin> of(PlanIndex index) {
         Set<Address> managers = index.addresses(Kinds.NODE).stream()
-                .filter(node -> PlanIndex.isManager(index.before(node)))
+                .filter(node -> NodeSpec.of(index.before(node)).isManager())
                 .collect(Collectors.toCollection(HashSet::new));
         if (managers.isEmpty() || !coversAllManagers(index)) {
             return Optional.empty();
@@ -50,34 +48,40 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         QuorumMargin result = new QuorumMargin(before, before, Optional.empty());
         for (PlannedStep planned : index.plan().steps()) {
             Address address = planned.step().address();
-            Optional<Address> interrupted = PlanIndex.interruptedBy(planned);
-            boolean interrupts = interrupted.isPresent() || index.interruptsEngine(address);
+            Optional<Address> interrupted = planned.effects().stream()
+                    .filter(Effect.EngineDown.class::isInstance)
+                    .map(effect -> effect.subject().node())
+                    .findFirst();
             Address node = interrupted.orElse(address).node();
-            switch (PlanIndex.unwrap(planned)) {
-                case JoinNode join
-                when PlanIndex.isManager(join.spec()) -> {
-                    managers.add(node);
-                    down.remove(node);
-                }
-                case PromoteNode _ -> managers.add(node);
-                case DemoteNode _ -> managers.remove(node);
-                case UnlockNode _, CheckUpgraded _ -> down.remove(node);
-                default -> {
-                    if (interrupts) {
-                        down.add(node);
-                    }
-                }
-            }
+            planned.effects().forEach(effect -> replay(effect, managers, down));
             ManagerCount now = count(managers, down);
             if (now.margin() < result.lowest().margin()) {
                 result =
                         new QuorumMargin(before, now, Optional.of(planned.step().title()));
             }
-            if (planned.completesChange() && (interrupts || isStopped(index, address)) && !isDown(index, node)) {
+            // Without a step that waits for the node, it counts as back when the change that took it down is complete.
+            boolean changesEngine = interrupted.isPresent() || address.is(Kinds.HOST) || address.is(Kinds.ENGINE);
+            if (planned.completesChange() && changesEngine && !isDown(index, node)) {
                 down.remove(node);
             }
         }
         return Optional.of(result);
+    }
+
+    private static void replay(Effect effect, Set<Address> managers, Set<Address> down) {
+        Address node = effect.subject().node();
+        if (effect instanceof Effect.EngineDown) {
+            down.add(node);
+        } else if (effect instanceof Effect.JoinsSwarm join && join.manager()) {
+            managers.add(node);
+            down.remove(node);
+        } else if (effect instanceof Effect.PromotesNode) {
+            managers.add(node);
+        } else if (effect instanceof Effect.DemotesManager) {
+            managers.remove(node);
+        } else if (effect instanceof Effect.UnlocksManager || effect instanceof Effect.ReturnsNode) {
+            down.remove(node);
+        }
     }
 
     /** The swarm depends on the engine of every manager, so a targeted plan shows which nodes it leaves out. */

@@ -5,7 +5,6 @@ import io.skep.cli.connection.SshHostConnections;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.refresh.RefreshView;
@@ -14,6 +13,7 @@ import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.remote.RemoteException;
@@ -25,7 +25,6 @@ import io.skep.swarm.document.SwarmTask;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.node.model.EngineOutage;
 import io.skep.swarm.service.rollout.RolloutFailure;
 import io.skep.swarm.status.NodeStatus;
 import io.skep.swarm.status.SwarmStatus;
@@ -97,9 +96,9 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
                 Duration.ZERO,
                 new Redactor(),
                 Providers.NONE);
-        this.restarted = plan.changes().stream()
-                .filter(change -> EngineOutage.describe(change).isPresent())
-                .map(Change::address)
+        this.restarted = plan.steps().stream()
+                .filter(planned -> planned.effects().stream().anyMatch(Effect.EngineDown.class::isInstance))
+                .map(planned -> planned.step().address())
                 .collect(Collectors.toSet());
     }
 

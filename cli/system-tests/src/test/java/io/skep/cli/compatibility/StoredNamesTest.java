@@ -17,6 +17,7 @@ import io.skep.plans.core.state.LockRecord;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.JournalCodec;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import java.io.IOException;
@@ -42,8 +43,8 @@ class StoredNamesTest {
     void every_step_change_and_journal_entry_has_a_stored_name() {
         List<Class<?>> stored = new ArrayList<>();
         for (JavaClass type : new ClassFileImporter().importPackages("io.skep")) {
-            boolean needsStoredName =
-                    Stream.of(Step.class, Change.class, JournalEntry.class).anyMatch(type::isAssignableTo);
+            boolean needsStoredName = Stream.of(Step.class, Effect.class, Change.class, JournalEntry.class)
+                    .anyMatch(type::isAssignableTo);
             if (needsStoredName && !type.isInterface() && isMainCode(type)) {
                 stored.add(type.reflect());
             }
@@ -76,6 +77,7 @@ class StoredNamesTest {
 
     private static SortedMap<String, Class<?>> namedTypes() {
         SortedMap<String, Class<?>> types = new TreeMap<>(StoredJson.BUILT_IN_TYPES);
+        types.putAll(Effect.STORED_NAMES);
         types.putAll(Components.real().types().stepClasses());
         return types;
     }

@@ -46,11 +46,11 @@ record IdleRule(OrderRule rule) implements OrderRule {
         }
 
         private static Node unwrap(Node node) {
-            return new Node(node.id(), ((IdleStep) node.step()).step());
+            return new Node(node.id(), ((IdleStep) node.step()).step(), node.effects());
         }
 
         private static Node wrap(Node node) {
-            return new Node(node.id(), new IdleStep(node.step()));
+            return new Node(node.id(), new IdleStep(node.step()), node.effects());
         }
     }
 }

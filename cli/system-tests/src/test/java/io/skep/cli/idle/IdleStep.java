@@ -2,13 +2,16 @@ package io.skep.cli.idle;
 
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -52,6 +55,11 @@ record IdleStep(Step step) implements Step {
     @Override
     public String title() {
         return step.title();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return step.effects(context);
     }
 
     @Override

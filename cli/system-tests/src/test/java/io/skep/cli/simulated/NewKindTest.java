@@ -63,7 +63,7 @@ class NewKindTest {
 
         record Notice(String path, String text) {}
 
-        record Post(Address address, Entries spec, boolean remove) implements Step {
+        record Post(Address address, Entries spec, boolean remove) implements Step.Harmless {
             @Override
             public Address target() {
                 return hostOf(address, spec);

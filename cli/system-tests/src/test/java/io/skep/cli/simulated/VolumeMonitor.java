@@ -1,8 +1,8 @@
 package io.skep.cli.simulated;
 
-import io.skep.cli.impact.PermanentLoss;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.effect.LossKind;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.data.SimulatedVolumes;
 import io.skep.swarm.fake.FakeSwarm;
@@ -88,7 +88,7 @@ public final class VolumeMonitor {
                     .isEmpty();
             volume.givenUp |= plan.stream()
                     .flatMap(accepted -> PlanImpact.of(accepted).losses().stream())
-                    .anyMatch(loss -> loss.kind() == PermanentLoss.Kind.VOLUME
+                    .anyMatch(loss -> loss.kind() == LossKind.VOLUME
                             && loss.address().toString().equals(address));
             if (volume.givenUp && volume.lost) {
                 forget(volume);

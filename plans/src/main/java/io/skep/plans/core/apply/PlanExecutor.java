@@ -5,6 +5,8 @@ import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,8 +19,8 @@ import java.util.function.Supplier;
 /**
  * Executes the steps of a plan concurrently, up to a limit. A step starts once all its predecessors have completed, and
  * two steps with the same target never overlap. After a step fails, the steps that depend on it are skipped. So is
- * every {@linkplain io.skep.plans.core.model.Step#isDisruptive disruptive} step, unless the plan has no desired
- * resources, as in a destroy.
+ * every step that {@linkplain Effect#isLoss loses something} or {@linkplain Effect#isDisruptive starts an outage}, unless the plan has no
+ * desired resources, as in a destroy.
  *
  * <p>Steps run on virtual threads. A thread that finishes a step takes the next one, and new threads start only when
  * more steps are ready, so sequential steps all run on one thread. The cost is linear in the number of steps and edges.
@@ -45,6 +47,7 @@ final class PlanExecutor {
     private final Set<Thread> running = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
     private final List<StepOutcome.Failed> failed = new ArrayList<>();
+    private final Set<Address> drainedHosts = new HashSet<>();
     private Optional<Throwable> fatalError = Optional.empty();
     private int handledStopRequests;
     private int occupiedSlots;
@@ -137,7 +140,7 @@ final class PlanExecutor {
                 occupiedSlots < parallelism && stopSignal.requestCount() == 0 && fatalError.isEmpty()
                         ? ready.take()
                         : Optional.empty();
-        while (next.isPresent() && next.get().step().isDisruptive() && !failed.isEmpty() && !teardown) {
+        while (next.isPresent() && !failed.isEmpty() && !teardown && isHeldBack(next.get())) {
             ready.release(next.get());
             next = ready.take();
         }
@@ -145,6 +148,13 @@ final class PlanExecutor {
             occupiedSlots++;
         }
         return next;
+    }
+
+    /** A node that this apply has drained is better off with its restart, after which it returns to service. */
+    private boolean isHeldBack(PlannedStep step) {
+        return step.effects().stream()
+                .anyMatch(effect ->
+                        effect.isLoss() || (effect.isDisruptive() && !drainedHosts.contains(effect.subject())));
     }
 
     /** With a parallelism of 1, steps run strictly in turn, which keeps a simulated run deterministic. */
@@ -222,6 +232,9 @@ final class PlanExecutor {
             case StepOutcome.Done finished -> {
                 completed.add(finished.step().id());
                 ready.markCompleted(finished.step());
+                finished.step().effects().stream()
+                        .filter(Effect.DrainsNode.class::isInstance)
+                        .forEach(drain -> drainedHosts.add(drain.subject().host()));
             }
             case StepOutcome.Failed failure -> failed.add(failure);
             case StepOutcome.Interrupted _ -> {}

@@ -49,6 +49,14 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
      * @throws UserError naming the file, if it is damaged or has a newer format
      */
     public <T> T read(byte[] bytes, String file, Class<T> type, StoredJson json) {
+        return readVersioned(bytes, file, type, json).content();
+    }
+
+    /** A file's content, migrated to the newest format, and the format in which it was written. */
+    public record Versioned<T>(int format, T content) {}
+
+    /** Parses a file as {@link #read} does, for a caller that completes a migration itself. */
+    public <T> Versioned<T> readVersioned(byte[] bytes, String file, Class<T> type, StoredJson json) {
         if (bytes.length == 0) {
             throw damagedError(file, "it is empty");
         }
@@ -61,7 +69,7 @@ public record ChecksummedDocument(String contentKey, List<FormatMigration> migra
         }
         try {
             FormatMigration.migrateToLatest(body, format, migrations);
-            return json.read(body, type);
+            return new Versioned<>(format, json.read(body, type));
         } catch (JacksonException e) {
             throw new UserError(
                     "Cannot read " + file + ": " + e.getOriginalMessage()

@@ -8,6 +8,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.StateOnlyStep;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
@@ -36,7 +37,7 @@ import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Reads and writes the JSON of states, plans and journals. A record is an object of its components, and an address is a
- * string. A step, change or journal entry is an object whose only key names its type. Equal content produces identical
+ * string. A step, effect, change or journal entry is an object whose only key names its type. Equal content produces identical
  * bytes. Reading is strict: unknown, missing and duplicate keys fail with a {@link
  * tools.jackson.core.JacksonException}. Thread-safe.
  *
@@ -99,6 +100,7 @@ public final class StoredJson {
                 .addModule(module)
                 .addMixIn(Step.class, TypeNameMixIn.class)
                 .addMixIn(Change.class, TypeNameMixIn.class)
+                .addMixIn(Effect.class, TypeNameMixIn.class)
                 .addMixIn(JournalEntry.class, TypeNameMixIn.class)
                 .registerSubtypes(namedTypes(stepClasses))
                 .changeDefaultVisibility(visibility -> visibility
@@ -147,7 +149,8 @@ public final class StoredJson {
     }
 
     private static NamedType[] namedTypes(SortedMap<String, Class<? extends Step>> stepClasses) {
-        return Stream.concat(stepClasses.entrySet().stream(), BUILT_IN_TYPES.entrySet().stream())
+        return Stream.of(stepClasses, BUILT_IN_TYPES, Effect.STORED_NAMES)
+                .flatMap(types -> types.entrySet().stream())
                 .map(entry -> new NamedType(entry.getValue(), entry.getKey()))
                 .toArray(NamedType[]::new);
     }

@@ -2,6 +2,7 @@ package io.skep.plans.core.model;
 
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -49,6 +50,12 @@ public final class Capabilities {
                 ReadContext context,
                 SortedMap<Address, Resource> desired,
                 UnaryOperator<Entries> resolveKnown);
+    }
+
+    /** The kind whose resources can run on a provider's VMs. It answers {@link PlanContext#providedMachines}. */
+    public interface Provided {
+
+        Optional<ProvidedMachine> providedMachine(Address host, PlanContext context);
     }
 
     /** A kind whose resources can be found without the state. */

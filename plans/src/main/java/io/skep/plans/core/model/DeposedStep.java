@@ -1,10 +1,12 @@
 package io.skep.plans.core.model;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 
 /**
  * Wraps a step that destroys a deposed instance: the old instance in a create-before-destroy replacement. The original
@@ -23,6 +25,18 @@ public record DeposedStep(Address address, Step step) implements Step {
     @Override
     public String title() {
         return step.title() + " (deposed)";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        if (!(context.change(address) instanceof Change.Delete)) {
+            return step.effects(context);
+        }
+        // An earlier apply left this instance behind, so its loss is listed under its own address.
+        return step.effects(context).stream()
+                .map(effect ->
+                        effect instanceof Effect.ErasesData loss ? new Effect.ErasesData(address, loss.kind()) : effect)
+                .toList();
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
@@ -98,5 +101,34 @@ public interface PlanContext {
     /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
     default boolean isPending(Address address) {
         return false;
+    }
+
+    /** Returns how a resource that exists differs from its spec, even if it is not in the state and so is planned as a create. */
+    default List<Difference> differences(Address address) {
+        return change(address) instanceof Change.Update update ? update.differences() : List.of();
+    }
+
+    /** Returns the machines that providers' resources make up, by each of those resources. */
+    default SortedMap<Address, ProvidedMachine> providedMachines() {
+        return Collections.emptySortedMap();
+    }
+
+    /** Returns the effects of all steps. Rules can ask for them, but resource types and steps cannot, because they come first. */
+    default PlanEffects effects() {
+        return PlanEffects.NONE;
+    }
+
+    /** Returns the attributes of a resource before the apply, or empty if it does not exist. The state stands in for a failed read. */
+    default Optional<Entries> valuesBefore(Address address) {
+        return switch (observed(address)) {
+            case Observed.Present present -> Optional.of(present.values());
+            case Observed.Absent _, Observed.Foreign _ -> Optional.empty();
+            case Observed.Unreachable _ ->
+                switch (change(address)) {
+                    case Change.Update update -> Optional.of(update.before());
+                    case Change.Delete delete -> Optional.of(delete.before());
+                    default -> spec(address);
+                };
+        };
     }
 }

@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
  * state.
  */
 public record StateOnlyStep(
-        Address address, @JsonProperty("forgotten") boolean forget) implements Step {
+        Address address, @JsonProperty("forgotten") boolean forget) implements Step.Harmless {
 
     @Override
     public Address target() {

@@ -1,10 +1,12 @@
 package io.skep.plans.core.model;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
 
 /**
  * One remote operation of a plan. Implementations are records, and a saved plan stores their components (addresses,
@@ -14,11 +16,14 @@ import io.skep.plans.text.value.Value.Entries;
  */
 public interface Step {
 
-    /** Moves the tasks off a node. The rules of other modules find the step by this type. */
-    interface Drain extends Step {}
+    /** A step that restarts, stops and deletes nothing that is in use. The build checks that it can reach no call that would. */
+    interface Harmless extends Step {
 
-    /** Waits until a host that was started or rebooted responds. The rules of other modules find the step by this type. */
-    interface AwaitHost extends Step {}
+        @Override
+        default List<Effect> effects(PlanContext context) {
+            return List.of();
+        }
+    }
 
     /** Returns the address of the resource that this step changes. */
     Address address();
@@ -46,12 +51,10 @@ public interface Step {
     }
 
     /**
-     * Returns whether this step takes something out of service. No disruptive step starts once any step of the apply
-     * has failed.
+     * Returns all that this step may do to the running world in this plan. The plan stores the result, and derives its order and its
+     * impact from it. Has no side effects, and must not ask for {@link PlanContext#effects}.
      */
-    default boolean isDisruptive() {
-        return false;
-    }
+    List<Effect> effects(PlanContext context);
 
     /**
      * Returns whether this step only observes until something has finished. Such a step does not count toward {@code

@@ -1,5 +1,6 @@
 package io.skep.plans.core.model;
 
+import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +9,16 @@ import java.util.List;
 public interface StepGraph {
 
     /** A step in the graph. Its {@code id} is unique in the plan and the same for the same inputs. */
-    record Node(String id, Step step) {}
+    record Node(String id, Step step, List<Effect> effects) {
+
+        public boolean has(Class<? extends Effect> type) {
+            return effects.stream().anyMatch(type::isInstance);
+        }
+
+        public boolean isDisruptive() {
+            return effects.stream().anyMatch(Effect::isDisruptive);
+        }
+    }
 
     /** Returns all steps, in the order in which they were added. */
     List<Node> steps();

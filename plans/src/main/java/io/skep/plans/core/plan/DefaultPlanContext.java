@@ -3,16 +3,22 @@ package io.skep.plans.core.plan;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.diff.PriorDependencies;
+import io.skep.plans.core.model.Capabilities;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -38,6 +45,8 @@ final class DefaultPlanContext implements PlanContext {
     private final boolean readsTerraformFiles;
     private final PriorDependencies priorDependencies;
     private final RefreshCache facts = new RefreshCache();
+    private Optional<PlanEffects> effects = Optional.empty();
+    private Optional<SortedMap<Address, ProvidedMachine>> providedMachines = Optional.empty();
     /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> desiredByKind = new HashMap<>();
 
@@ -163,5 +172,46 @@ final class DefaultPlanContext implements PlanContext {
     @Override
     public Lifecycle lifecycle(Address address) {
         return inputs.directives().lifecycle(address);
+    }
+
+    @Override
+    public List<Difference> differences(Address address) {
+        if (change(address) instanceof Change.Create create && observed(address) instanceof Observed.Present present) {
+            Schema schema = inputs.types().of(address).schema();
+            return inputs.differ().differences(schema, create.after(), present.values(), present.values());
+        }
+        return PlanContext.super.differences(address);
+    }
+
+    @Override
+    public SortedMap<Address, ProvidedMachine> providedMachines() {
+        if (providedMachines.isEmpty()) {
+            providedMachines = Optional.of(findProvidedMachines());
+        }
+        return providedMachines.get();
+    }
+
+    private SortedMap<Address, ProvidedMachine> findProvidedMachines() {
+        SortedMap<Address, ProvidedMachine> byResource = new TreeMap<>();
+        for (Address host : addresses(Kinds.PROVIDER).isEmpty() ? List.<Address>of() : addresses(Kinds.HOST)) {
+            if (inputs.types().of(host) instanceof Capabilities.Provided type) {
+                type.providedMachine(host, this)
+                        .ifPresent(
+                                machine -> machine.resources().forEach(resource -> byResource.put(resource, machine)));
+            }
+        }
+        return Collections.unmodifiableSortedMap(byResource);
+    }
+
+    @Override
+    public PlanEffects effects() {
+        return effects.orElseThrow(
+                () -> new IllegalStateException("the effects are known only once all steps are planned"));
+    }
+
+    /** Makes the effects of the planned steps known to the rules. */
+    void declareEffects(StepGraph graph) {
+        effects = Optional.of(new PlanEffects(
+                graph.steps().stream().flatMap(node -> node.effects().stream()).toList()));
     }
 }

@@ -27,22 +27,23 @@ public final class OperationPlan {
         SortedSet<String> predecessors = new TreeSet<>();
         for (Step step : steps) {
             String id = "operation/" + (planned.size() + 1);
-            planned.add(new PlannedStep(id, step, predecessors, false, ResourceStatus.SETTLED));
+            planned.add(new PlannedStep(id, step, predecessors, false, ResourceStatus.SETTLED, List.of()));
             predecessors = new TreeSet<>(List.of(id));
         }
         return new Plan(
-                state.topology(),
-                "",
-                state.lineage(),
-                state.serial(),
-                new TreeMap<>(),
-                List.of(),
-                List.of(),
-                planned,
-                new TreeMap<>(),
-                state.outputs(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                List.of());
+                        state.topology(),
+                        "",
+                        state.lineage(),
+                        state.serial(),
+                        new TreeMap<>(),
+                        List.of(),
+                        List.of(),
+                        planned,
+                        new TreeMap<>(),
+                        state.outputs(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        List.of())
+                .withDeclaredEffects();
     }
 }

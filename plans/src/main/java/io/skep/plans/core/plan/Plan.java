@@ -2,8 +2,10 @@ package io.skep.plans.core.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -129,5 +131,34 @@ public record Plan(
             }
         }
         return deposals;
+    }
+
+    /** Returns the effects of all steps. */
+    public PlanEffects effects() {
+        return new PlanEffects(
+                steps.stream().flatMap(step -> step.effects().stream()).toList());
+    }
+
+    /** Returns a copy whose steps have declared their effects from what the plan itself holds, for a plan that no planner made just now. */
+    Plan withDeclaredEffects() {
+        PlanContext context = new PlanIndex(this);
+        List<PlannedStep> declared = steps.stream()
+                .map(planned -> planned.withEffects(planned.step().effects(context)))
+                .toList();
+        return new Plan(
+                topology,
+                digest,
+                lineage,
+                serial,
+                desired,
+                drift,
+                changes,
+                declared,
+                fingerprints,
+                outputs,
+                sources,
+                variables,
+                warnings,
+                metadata);
     }
 }

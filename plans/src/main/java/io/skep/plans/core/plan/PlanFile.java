@@ -23,9 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PlanFile {
     private static final List<FormatMigration> MIGRATIONS =
-            List.of(PlanFile::addMetadata, PlanFile::addForecasts, PlanFile::addSelection);
+            List.of(PlanFile::addMetadata, PlanFile::addForecasts, PlanFile::addSelection, PlanFile::addEffects);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
+
+    private static final int FIRST_FORMAT_WITH_EFFECTS = 5;
 
     private PlanFile() {}
 
@@ -69,6 +71,15 @@ public final class PlanFile {
         }
     }
 
+    /** Migrates a plan from format 4, whose steps had no effects. They declare them once the plan has been read. */
+    private static void addEffects(ObjectNode plan) {
+        for (JsonNode step : plan.path("steps")) {
+            if (step instanceof ObjectNode planned) {
+                planned.putArray("effects");
+            }
+        }
+    }
+
     /** Saves a plan without encryption. */
     public static void write(Path file, Plan plan, ResourceTypes types) {
         AtomicFile.write(file, toBytes(plan, types));
@@ -106,7 +117,9 @@ public final class PlanFile {
         try {
             String name = file.toString();
             byte[] document = encryption.decrypt(DOCUMENT.contentKey(), UserFiles.readStored(file), name);
-            return DOCUMENT.read(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
+            ChecksummedDocument.Versioned<Plan> saved =
+                    DOCUMENT.readVersioned(document, name, Plan.class, new StoredJson(new SecretDigest(""), types));
+            return saved.format() < FIRST_FORMAT_WITH_EFFECTS ? saved.content().withDeclaredEffects() : saved.content();
         } catch (IOException e) {
             throw new UserError("Cannot read plan file " + file + ": " + UserFiles.reason(e), e);
         }

@@ -376,6 +376,7 @@ public final class Planner {
             Diagnostics diagnostics) {
         StepGraphBuilder builder = new StepGraphBuilder(inputs, selected, context);
         DefaultStepGraph graph = builder.build();
+        context.declareEffects(graph);
         if (graph.topologicalOrder().size() == graph.steps().size()) {
             rules.forEach(rule -> rule.apply(graph, context).forEach(diagnostics::add));
         }

@@ -76,7 +76,8 @@ final class StepGraphBuilder {
                         node.step(),
                         graph.predecessorIds(node),
                         graph.steps(node.step().address()).getLast().id().equals(node.id()),
-                        statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING)))
+                        statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING),
+                        node.effects()))
                 .toList();
     }
 
@@ -190,7 +191,7 @@ final class StepGraphBuilder {
             number++;
             Step inner = step instanceof DeposedStep deposed ? deposed.step() : step;
             String name = inputs.types().nameOf(inner).orElse("note");
-            Node node = graph.add(new Node(address + "/" + number + "-" + name, step));
+            Node node = graph.add(new Node(address + "/" + number + "-" + name, step, step.effects(context)));
             statusByStepId.put(node.id(), status);
             if (previous != null) {
                 graph.addEdgeUnchecked(node, previous);

@@ -20,7 +20,7 @@ class OperationPlanTest {
     private static final State STATE =
             new State("lineage", 7, "shop", new TreeMap<>(), new TreeMap<>(Map.of("url", Values.text("http://a"))));
 
-    private record FakeStep(Address address, String title) implements Step {
+    private record FakeStep(Address address, String title) implements Step.Harmless {
         @Override
         public Address target() {
             return address;

@@ -8,10 +8,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.engine.EngineSteps;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.OverwrittenSettings;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.step.EnginePart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -49,7 +49,7 @@ public final class EngineRestartWarnings implements PlanCheck {
                         .toList();
             }
             String cause = differences.stream()
-                    .filter(EngineSteps::requiresRestart)
+                    .filter(EnginePart::requiresRestart)
                     .map(EngineRestartWarnings::cause)
                     .distinct()
                     .collect(Collectors.joining(", "));
@@ -69,13 +69,13 @@ public final class EngineRestartWarnings implements PlanCheck {
     }
 
     private static String cause(Difference difference) {
-        return switch (EngineSteps.topLevelAttribute(difference)) {
+        return switch (EnginePart.topLevelAttribute(difference)) {
             case EngineSpec.RESTART_DUE -> "a version that is installed but not running yet";
             case EngineSpec.INTERRUPTED_CHANGE -> "an interrupted change of its settings";
             case EngineSpec.PATCH_LEVEL -> "patch_level, if the host has to reboot";
             case EngineSpec.RESTARTS_FOR -> "a host setting that asks for it";
             case "options" -> difference.path();
-            default -> EngineSteps.topLevelAttribute(difference);
+            default -> EnginePart.topLevelAttribute(difference);
         };
     }
 }

@@ -1,6 +1,8 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -37,6 +39,11 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
         EngineSpec engine = EngineSpec.of(spec);
         String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return EnginePart.SETTINGS.effects(address, context);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param address the swarm node, which must not accept tasks until the check passes. The step belongs to the node, so
  *     every apply repeats it until it succeeds.
  */
-public record CheckContainerStart(Address address) implements StepOnHost {
+public record CheckContainerStart(Address address) implements StepOnHost, Step.Harmless {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

@@ -2,6 +2,8 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -32,6 +34,11 @@ public record ConfigureDrainedEngine(
     @Override
     public String title() {
         return configureStep().title();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return EnginePart.SETTINGS.effects(address, context);
     }
 
     @Override

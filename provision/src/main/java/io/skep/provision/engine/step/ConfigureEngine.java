@@ -2,6 +2,8 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
@@ -19,6 +21,7 @@ import io.skep.provision.engine.daemon.SwarmStateFiles;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.facts.TopologyFacts;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,6 +47,11 @@ public record ConfigureEngine(
     @Override
     public String title() {
         return "Configure Docker Engine on " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return EnginePart.SETTINGS.effects(address, context);
     }
 
     @Override

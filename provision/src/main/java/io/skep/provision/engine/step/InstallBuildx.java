@@ -19,7 +19,7 @@ import java.util.List;
  *
  * @param address the image that is built
  */
-public record InstallBuildx(Address address, Address host) implements Step {
+public record InstallBuildx(Address address, Address host) implements Step.Harmless {
     /** Until 20.10 the command has a BuildKit client of its own. Later ones need the buildx plugin. */
     static final Command HAS_BUILDKIT =
             Command.readOnly("sh", "-c", "DOCKER_BUILDKIT=1 docker build --help 2>&1 | grep -q -e --secret");

@@ -2,6 +2,8 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -55,6 +57,14 @@ public record InstallEngine(
     public String title() {
         return "Install Docker Engine "
                 + EngineSpec.of(spec).version().map(version -> version + " ").orElse("") + "on " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        if (!previousVersion.isEmpty() && EnginePart.isRunning(address, context)) {
+            return List.of(new Effect.RestartsEngine(address.host()));
+        }
+        return EnginePart.BINARIES.effects(address, context);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.skep.provision.engine.step;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -13,6 +15,7 @@ import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * Upgrades a host's packages other than the engine, reboots the host if required, and waits for its engine. The patch
@@ -29,6 +32,11 @@ public record PatchSystem(
     @Override
     public String title() {
         return "Upgrade the system packages on " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return EnginePart.SYSTEM.effects(address, context);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  * Loads image archives into an engine that is missing some of their images. Each archive is uploaded, loaded and then
  * deleted from the host.
  */
-public record PreloadImages(Address address, Entries spec) implements StepOnHost {
+public record PreloadImages(Address address, Entries spec) implements StepOnHost, Step.Harmless {
 
     private static final String REMOTE_DIRECTORY = "/var/lib/skep/archives";
     private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(30);

@@ -1,7 +1,9 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -13,6 +15,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.spec.EngineSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -48,8 +51,11 @@ public record RestartForSettings(Address address, Address host, Entries engine, 
     }
 
     @Override
-    public boolean isDisruptive() {
-        return !newEngine;
+    public List<Effect> effects(PlanContext context) {
+        if (address.is(Kinds.ENGINE)) {
+            return EnginePart.HOST_SETTINGS.effects(address, context);
+        }
+        return List.of(newEngine ? new Effect.StartsMachine(host) : new Effect.RestartsMachine(host));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -13,6 +15,7 @@ import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +32,11 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
     @Override
     public String title() {
         return "Remove skep's settings from Docker Engine on " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RestartsEngine(address.host()));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -11,6 +13,7 @@ import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +24,11 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
     @Override
     public String title() {
         return "Uninstall Docker Engine on " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.StopsEngine(address.host()));
     }
 
     @Override

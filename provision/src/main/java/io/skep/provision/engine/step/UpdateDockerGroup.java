@@ -1,6 +1,7 @@
 package io.skep.provision.engine.step;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -14,7 +15,7 @@ import java.util.SortedSet;
  * @param spec only the {@code users} attribute of the engine's spec
  * @param before only the {@code users} attribute of the observed state
  */
-public record UpdateDockerGroup(Address address, Entries spec, Entries before) implements StepOnHost {
+public record UpdateDockerGroup(Address address, Entries spec, Entries before) implements StepOnHost, Step.Harmless {
 
     @Override
     public String title() {

@@ -1,6 +1,8 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,6 +13,7 @@ import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Sets a node's availability to active and waits until the managers report it as ready. Also removes any surge tasks
@@ -23,6 +26,11 @@ public record ActivateNode(Address address) implements ClusterStep {
     @Override
     public String title() {
         return "Activate " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.UpdatesNode(address), new Effect.ReturnsNode(address));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -47,6 +49,11 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
     @Override
     public boolean isInterruptible() {
         return true;
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.ReturnsNode(address));
     }
 
     @Override

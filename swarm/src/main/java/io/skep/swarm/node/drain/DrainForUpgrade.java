@@ -2,6 +2,9 @@ package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -40,13 +43,13 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
     }
 
     @Override
-    public boolean isDisruptive() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public boolean isInterruptible() {
-        return true;
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.DrainsNode(address, DrainPurpose.RESTART));
     }
 
     @Override

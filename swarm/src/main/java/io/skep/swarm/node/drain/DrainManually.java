@@ -2,6 +2,9 @@ package io.skep.swarm.node.drain;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -41,13 +44,13 @@ public record DrainManually(
     }
 
     @Override
-    public boolean isDisruptive() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public boolean isInterruptible() {
-        return true;
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.DrainsNode(address, DrainPurpose.AVAILABILITY));
     }
 
     @Override

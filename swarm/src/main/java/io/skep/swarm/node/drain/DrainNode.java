@@ -1,7 +1,10 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +24,7 @@ import java.util.Set;
  * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
  * node is not drained.
  */
-public record DrainNode(Address address) implements ClusterStep, Step.Drain {
+public record DrainNode(Address address) implements ClusterStep {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
 
@@ -31,13 +34,14 @@ public record DrainNode(Address address) implements ClusterStep, Step.Drain {
     }
 
     @Override
-    public boolean isDisruptive() {
+    public boolean isInterruptible() {
         return true;
     }
 
     @Override
-    public boolean isInterruptible() {
-        return true;
+    public List<Effect> effects(PlanContext context) {
+        boolean rejoins = context.change(address) instanceof Change.Replace;
+        return List.of(new Effect.DrainsNode(address, rejoins ? DrainPurpose.REPLACE : DrainPurpose.REMOVE));
     }
 
     @Override

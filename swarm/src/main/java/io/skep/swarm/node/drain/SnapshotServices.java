@@ -1,6 +1,7 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -25,7 +26,7 @@ import java.util.TreeSet;
  * snapshot and left the node drained, that snapshot is kept, because the services may now be missing the tasks that the
  * drain stopped. Changes nothing in the swarm.
  */
-public record SnapshotServices(Address address) implements ClusterStep {
+public record SnapshotServices(Address address) implements ClusterStep, Step.Harmless {
 
     /**
      * The desired states of a task that is supposed to run. A replacement task stays ready during the restart delay

@@ -2,9 +2,15 @@ package io.skep.swarm.node.membership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.DrainPurpose;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.NodeView;
@@ -15,6 +21,7 @@ import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.time.Duration;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -33,6 +40,17 @@ public record ApplyNodeSettings(
     @Override
     public String title() {
         return "Set the labels and availability of " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        boolean drains = !(context.change(address) instanceof Change.Replace)
+                && context.differences(address).stream()
+                        .anyMatch(difference -> difference.path().equals("availability")
+                                && (difference.after().equals(Values.text("drain"))
+                                        || OpaqueValues.containsUnknown(difference.after())));
+        Effect update = new Effect.UpdatesNode(address);
+        return drains ? List.of(update, new Effect.DrainsNode(address, DrainPurpose.AVAILABILITY)) : List.of(update);
     }
 
     @Override

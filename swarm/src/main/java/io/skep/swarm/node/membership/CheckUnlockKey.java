@@ -1,6 +1,7 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * other manager could provide the key afterward, so the swarm would be lost. Keeping the key in memory is not enough,
  * because this process may be killed. Changes nothing.
  */
-public record CheckUnlockKey(Address address) implements ClusterStep {
+public record CheckUnlockKey(Address address) implements ClusterStep, Step.Harmless {
 
     @Override
     public String title() {

@@ -2,6 +2,8 @@ package io.skep.swarm.node.membership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -13,6 +15,7 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
@@ -37,8 +40,8 @@ public record DemoteNode(
     }
 
     @Override
-    public boolean isDisruptive() {
-        return true;
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.DemotesManager(address));
     }
 
     @Override

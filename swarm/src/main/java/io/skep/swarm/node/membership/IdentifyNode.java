@@ -1,6 +1,8 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -9,6 +11,7 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
+import java.util.List;
 
 /**
  * Reads the node ID of a host that became a node without joining, because its Raft log was restored from a backup.
@@ -20,6 +23,11 @@ public record IdentifyNode(Address address) implements ClusterStep.OnHost {
     @Override
     public String title() {
         return "Read the current node ID of " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.JoinsSwarm(address, /* manager= */ true));
     }
 
     @Override

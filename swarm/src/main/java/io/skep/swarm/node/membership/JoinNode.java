@@ -1,6 +1,8 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
@@ -43,6 +45,11 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     public String title() {
         return "Join " + address.label() + " as "
                 + (NodeSpec.of(spec).isManager() ? NodeSpec.MANAGER : NodeSpec.WORKER);
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.JoinsSwarm(address, NodeSpec.of(spec).isManager()));
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.skep.swarm.node.membership;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,6 +39,11 @@ public record LeaveSwarm(
     @Override
     public String title() {
         return "Make " + address.label() + " leave the swarm";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.EndsMembership(address));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -10,6 +12,7 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
+import java.util.List;
 
 /** Promotes a ready worker to a manager, and waits until the other managers report it as reachable. */
 public record PromoteNode(Address address) implements ClusterStep {
@@ -19,6 +22,11 @@ public record PromoteNode(Address address) implements ClusterStep {
     @Override
     public String title() {
         return "Promote " + address.label() + " to manager";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.PromotesNode(address));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -30,6 +32,12 @@ public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
     @Override
     public String title() {
         return "Clean up after the interrupted join of " + address.label();
+    }
+
+    /** The entries belong to hosts that are gone, so no membership ends. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -9,6 +11,7 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +26,11 @@ public record RemoveNode(Address address) implements ClusterStep {
     @Override
     public String title() {
         return "Remove node " + address.label() + " from the swarm";
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.EndsMembership(address));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -19,6 +21,8 @@ import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -42,6 +46,14 @@ public record RenewAddresses(Address address) implements Step {
     @Override
     public String title() {
         return "Update the managers' advertised addresses";
+    }
+
+    /** The stale manager loses its role for a moment. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        List<Effect> effects = new ArrayList<>(List.of(new Effect.UpdatesNode(address)));
+        StaleAddress.planned(context).ifPresent(manager -> effects.add(new Effect.InterruptsNode(manager)));
+        return effects;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -10,7 +11,7 @@ import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 
 /** Rotates both join tokens after the last node of a plan has joined, which invalidates the tokens that were used. */
-public record RotateJoinTokens(Address address) implements ClusterStep {
+public record RotateJoinTokens(Address address) implements ClusterStep, Step.Harmless {
 
     @Override
     public String title() {

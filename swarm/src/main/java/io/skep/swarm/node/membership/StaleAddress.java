@@ -1,14 +1,18 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.ObservedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,5 +63,13 @@ public record StaleAddress(Address node, String advertised, String port, String 
 
     private static String port(String address) {
         return address.substring(address.lastIndexOf(':') + 1);
+    }
+
+    /** Returns the manager whose address in the Raft log was not that of its host when the plan was made, after a move or a restore. */
+    public static Optional<Address> planned(PlanContext context) {
+        return Cluster.principalManager(context)
+                .map(Address::node)
+                .filter(node -> context.observed(node) instanceof Observed.Present present
+                        && ObservedNode.of(present.values()).formerAddress().isPresent());
     }
 }

@@ -1,6 +1,8 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -15,6 +17,7 @@ import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +33,11 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
     @Override
     public String title() {
         return "Unlock " + address.label();
+    }
+
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.UnlocksManager(address));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -42,6 +44,17 @@ public record UpdateManagerAddress(Address address, Address manager, Entries spe
     @Override
     public String title() {
         return "Make " + manager.label() + " advertise its new address";
+    }
+
+    /** Any worker may have to stand in for the manager, unless a node is about to join, which then does. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        if (!address.equals(manager)) {
+            return List.of(new Effect.InterruptsNode(manager));
+        }
+        return context.addresses(Kinds.NODE).stream()
+                .<Effect>map(Effect.InterruptsNode::new)
+                .toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -25,7 +26,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
-public record ConvergeService(Address address, Entries spec) implements ObjectStep {
+public record ConvergeService(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     /** Any number of services may be converging, so their polls take turns instead of flooding the manager. */
     private static final Semaphore POLLS = new Semaphore(20, true);

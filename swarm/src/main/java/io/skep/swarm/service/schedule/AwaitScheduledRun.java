@@ -1,6 +1,7 @@
 package io.skep.swarm.service.schedule;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
@@ -14,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Gives the run that is under way time to end, because an update of a job stops its tasks. A run that hangs must not block its fix. */
-public record AwaitScheduledRun(Address address, Entries spec) implements ObjectStep {
+public record AwaitScheduledRun(Address address, Entries spec) implements ObjectStep, Step.Harmless {
 
     @Override
     public String title() {

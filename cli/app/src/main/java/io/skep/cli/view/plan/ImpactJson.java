@@ -5,6 +5,7 @@ import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.impact.QuorumMargin;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.data.VolumeImpact;
 import io.skep.swarm.impact.ServiceImpact;
@@ -57,7 +58,7 @@ public final class ImpactJson {
                 .with("address", service.service().toString())
                 .with("effect", service.effects().getFirst().key())
                 .with("attributes", service.attributes())
-                .withEach("effects", service.effects(), ServiceImpact.Effect::key)
+                .withEach("effects", service.effects(), TaskStop::key)
                 .with("managed", service.managed());
     }
 

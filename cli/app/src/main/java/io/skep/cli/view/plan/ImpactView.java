@@ -7,6 +7,8 @@ import io.skep.cli.impact.QuorumMargin;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.data.VolumeImpact;
@@ -124,7 +126,7 @@ public final class ImpactView {
 
     private static List<Address> overlapping(Plan plan, PlanImpact impact) {
         return impact.services().stream()
-                .filter(service -> service.effects().contains(ServiceImpact.Effect.RESTART))
+                .filter(service -> service.effects().contains(TaskStop.RESTART))
                 .map(ServiceImpact::service)
                 .filter(service -> Stream.ofNullable(plan.desired().get(service))
                         .anyMatch(desired -> VolumeWriters.overlap(desired.spec())))
@@ -193,12 +195,11 @@ public final class ImpactView {
     }
 
     private static String note(ServiceImpact service) {
-        List<ServiceImpact.Effect> effects = service.effects();
+        List<TaskStop> effects = service.effects();
         // A rolling update stops every task, so the other causes add nothing.
         Stream<String> notes = effects.stream()
                 .limit(
-                        effects.getFirst() == ServiceImpact.Effect.RESTART
-                                        || effects.getFirst() == ServiceImpact.Effect.PAUSE
+                        effects.getFirst() == TaskStop.RESTART || effects.getFirst() == TaskStop.PAUSE
                                 ? 1
                                 : effects.size())
                 .map(effect -> switch (effect) {
@@ -241,7 +242,7 @@ public final class ImpactView {
         return services.stream()
                 .map(service -> new Item(
                         service.service() + ": " + String.join(", ", service.stranded()),
-                        service.effects().contains(ServiceImpact.Effect.REMOVE)
+                        service.effects().contains(TaskStop.REMOVE)
                                 ? "stays on its node, unused"
                                 : "a new task may start without it"))
                 .toList();
@@ -264,7 +265,7 @@ public final class ImpactView {
 
     private static List<Item> losses(List<PermanentLoss> losses) {
         List<Item> items = new ArrayList<>();
-        for (PermanentLoss.Kind kind : PermanentLoss.Kind.values()) {
+        for (LossKind kind : LossKind.values()) {
             List<PermanentLoss> ofKind =
                     losses.stream().filter(loss -> loss.kind() == kind).toList();
             String note = switch (kind) {
@@ -279,7 +280,7 @@ public final class ImpactView {
                 case PROVIDER_RESOURCE ->
                     "skep cannot know what " + (ofKind.size() == 1 ? "it holds or serves" : "they hold or serve");
             };
-            if (kind == PermanentLoss.Kind.LOCAL_VOLUMES || kind == PermanentLoss.Kind.ANONYMOUS_VOLUMES) {
+            if (kind == LossKind.LOCAL_VOLUMES || kind == LossKind.ANONYMOUS_VOLUMES) {
                 ofKind.forEach(loss ->
                         items.add(new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note)));
             } else {

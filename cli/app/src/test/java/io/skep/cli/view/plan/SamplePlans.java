@@ -86,7 +86,7 @@ public final class SamplePlans {
         return new StubStep(Address.parse(address), title);
     }
 
-    private record StubStep(Address address, String title) implements Step {
+    private record StubStep(Address address, String title) implements Step.Harmless {
         @Override
         public Address target() {
             return address;

@@ -3,6 +3,7 @@ package io.skep.cli.simulated.invariants;
 import io.skep.cli.impact.PlanImpact;
 import io.skep.cli.simulation.SimulationHarness;
 import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.impact.ServiceImpact;
@@ -66,7 +67,7 @@ public final class ImpactIsUpperBound implements Invariant {
 
     /** A service that is only rescheduled loses no task on other nodes, except when the extra tasks of a surge end. */
     private static boolean explains(ServiceImpact named, RunningTask task, PlanImpact impact) {
-        return !named.effects().equals(List.of(ServiceImpact.Effect.RESCHEDULE))
+        return !named.effects().equals(List.of(TaskStop.RESCHEDULE))
                 || task.surges()
                 || Stream.concat(
                                 impact.drains().stream().flatMap(List::stream).map(PlanImpact.Drain::node),

@@ -1,21 +1,14 @@
-package io.skep.cli.impact;
+package io.skep.plans.core.plan;
 
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.DeposedStep;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.core.model.Step;
-import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.setting.ChangeSetting;
-import io.skep.swarm.manager.NodeSpec;
-import io.skep.swarm.node.model.EngineOutage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,20 +17,22 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Looks up what a plan says about a resource. As a context, it knows only the resources that the plan covers. */
-final class PlanIndex implements PlanContext {
+public final class PlanIndex implements PlanContext {
 
     private static final String UNREACHABLE =
             ObservedFingerprint.of(new Observed.Unreachable(""), new SecretDigest(""));
 
     private final Plan plan;
+    private final PlanEffects effects;
     private final Map<Address, Change> changes = new HashMap<>();
 
-    PlanIndex(Plan plan) {
+    public PlanIndex(Plan plan) {
         this.plan = plan;
+        this.effects = plan.effects();
         plan.changes().forEach(change -> changes.put(change.address(), change));
     }
 
-    Plan plan() {
+    public Plan plan() {
         return plan;
     }
 
@@ -50,7 +45,7 @@ final class PlanIndex implements PlanContext {
     }
 
     /** Returns whether the plan covers a resource. A targeted plan covers only some. */
-    boolean covers(Address address) {
+    public boolean covers(Address address) {
         return changes.containsKey(address);
     }
 
@@ -60,7 +55,7 @@ final class PlanIndex implements PlanContext {
     }
 
     /** Returns the attributes of a resource before the apply, or none if the plan does not know them. */
-    Entries before(Address address) {
+    public Entries before(Address address) {
         return switch (change(address)) {
             case Change.Update update -> update.before();
             case Change.Replace replace -> replace.before();
@@ -73,17 +68,8 @@ final class PlanIndex implements PlanContext {
         };
     }
 
-    boolean wasUnreachable(Address address) {
+    public boolean wasUnreachable(Address address) {
         return UNREACHABLE.equals(plan.fingerprints().get(address));
-    }
-
-    /** Returns whether the change to this host or engine stops a running engine for a while. */
-    boolean interruptsEngine(Address address) {
-        Change change = change(address);
-        return EngineOutage.describe(change).isPresent()
-                || (address.is(Kinds.ENGINE)
-                        && change instanceof Change.Replace
-                        && !(change(address.host()) instanceof Change.Replace));
     }
 
     @Override
@@ -104,19 +90,8 @@ final class PlanIndex implements PlanContext {
         return before.entries().isEmpty() ? new Observed.Absent() : new Observed.Present(before, Entries.NONE);
     }
 
-    /** Returns the step itself, or the one that it wraps if it destroys a deposed instance. */
-    static Step unwrap(PlannedStep planned) {
-        return planned.step() instanceof DeposedStep deposed ? deposed.step() : planned.step();
-    }
-
-    /** Returns the host whose engine a step interrupts by way of a unit, with no change of the engine. */
-    static Optional<Address> interruptedBy(PlannedStep planned) {
-        return unwrap(planned) instanceof ChangeSetting setting && setting.skipsDrain()
-                ? Optional.of(setting.target())
-                : Optional.empty();
-    }
-
-    static boolean isManager(Entries node) {
-        return NodeSpec.of(node).isManager();
+    @Override
+    public PlanEffects effects() {
+        return effects;
     }
 }

@@ -1,0 +1,48 @@
+package io.skep.plans.effect;
+
+import io.skep.plans.resource.Address;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** All effects of a plan, by their subjects. */
+public final class PlanEffects {
+
+    public static final PlanEffects NONE = new PlanEffects(List.of());
+
+    private final Map<Address, List<Effect>> bySubject;
+
+    public PlanEffects(List<Effect> effects) {
+        this.bySubject = effects.stream().distinct().collect(Collectors.groupingBy(Effect::subject));
+    }
+
+    /** Returns the effects of one type on a subject. */
+    public <E extends Effect> List<E> on(Address subject, Class<E> type) {
+        return bySubject.getOrDefault(subject, List.of()).stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    public boolean has(Address subject, Class<? extends Effect> type) {
+        return !on(subject, type).isEmpty();
+    }
+
+    /** Returns the subjects that have an effect of this type. */
+    public SortedSet<Address> subjects(Class<? extends Effect> type) {
+        return bySubject.keySet().stream()
+                .filter(subject -> has(subject, type))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns whether the plan stops the tasks of a host's node, for a while or for good. */
+    public boolean interrupts(Address host) {
+        return has(host, Effect.EngineDown.class)
+                || has(host, Effect.DeletesMachine.class)
+                || has(host.node(), Effect.DrainsNode.class)
+                || has(host.node(), Effect.InterruptsNode.class)
+                || has(host.node(), Effect.EndsMembership.class);
+    }
+}

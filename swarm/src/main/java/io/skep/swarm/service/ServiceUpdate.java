@@ -1,0 +1,111 @@
+package io.skep.swarm.service;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.TaskStop;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.SwarmService;
+import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.spec.ServiceSchema;
+import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a plan's change of a service does to its tasks, wherever they run. Source: {@code IsTaskDirty} in SwarmKit's
+ * manager/orchestrator/task.go.
+ *
+ * @param before the service's attributes before the apply; empty if it does not exist
+ */
+public record ServiceUpdate(Address address, Optional<Entries> before, Change change) {
+
+    /** Returns whether an update replaces every task. */
+    public static boolean replacesTasks(Change.Update update) {
+        return !taskAttributes(update).stream().allMatch(ServiceSchema::isPlacement);
+    }
+
+    private static List<String> taskAttributes(Change.Update update) {
+        return update.differences().stream()
+                .map(difference -> difference.path().split("[.\\[]", 2)[0])
+                .filter(attribute -> !ServiceSchema.leavesTasksAlone(attribute))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the service's attributes after the apply, or empty if it does not exist then. */
+    public Optional<Entries> after() {
+        return switch (change) {
+            case Change.Create create -> Optional.of(create.after());
+            case Change.Update update -> Optional.of(update.after());
+            case Change.Replace replace -> Optional.of(replace.after());
+            case Change.Delete _ -> Optional.empty();
+            case Change.NoOp _, Change.Forget _ -> before;
+        };
+    }
+
+    /** Returns whether the plan sends the service to the swarm. */
+    public boolean deploys() {
+        return change instanceof Change.Create || change instanceof Change.Update || change instanceof Change.Replace;
+    }
+
+    /** Returns the changed attributes that tasks depend on. */
+    public List<String> attributes() {
+        return change instanceof Change.Update update ? taskAttributes(update) : List.of();
+    }
+
+    /** The names of the services whose last update has left tasks with an outdated spec. */
+    private record Unfinished(Set<String> names) {
+
+        static Unfinished in(PlanContext context) {
+            return context.once(
+                    Unfinished.class,
+                    () -> new Unfinished(context.survey(SwarmSurvey.class).stream()
+                            .flatMap(survey -> survey.services().stream())
+                            .filter(SwarmService::hasUnfinishedUpdate)
+                            .map(SwarmService::name)
+                            .collect(Collectors.toSet())));
+        }
+    }
+
+    /** Returns the effects of sending its spec to a service. One that the plan creates anew has no tasks yet. */
+    static List<Effect> effects(Address address, PlanContext context) {
+        ServiceUpdate update = new ServiceUpdate(address, context.valuesBefore(address), context.change(address));
+        if (update.before.isEmpty() || update.change instanceof Change.Replace) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        if (update.restartsTasks(context)) {
+            effects.add(new Effect.StopsTasks(address, TaskStop.RESTART));
+        } else if (!update.attributes().isEmpty()) {
+            effects.add(new Effect.StopsTasks(address, TaskStop.RELOCATE));
+        }
+        if (update.mayScaleDown()) {
+            effects.add(new Effect.StopsTasks(address, TaskStop.SCALE_DOWN));
+        }
+        return effects;
+    }
+
+    /** The plan does not compare a service whose creation it resumes, or that it could not read. */
+    private boolean restartsTasks(PlanContext context) {
+        return !(change instanceof Change.Update update)
+                || replacesTasks(update)
+                || Unfinished.in(context).names().contains(ObjectNames.dockerName(address))
+                || ServiceSpec.of(update.after()).mode().isJob()
+                || context.observed(address) instanceof Observed.Unreachable;
+    }
+
+    private boolean mayScaleDown() {
+        long replicas = ServiceSpec.of(before.orElseThrow()).knownReplicas().orElse(0L);
+        return after().map(ServiceSpec::of)
+                .filter(spec -> !spec.mode().isGlobal() && spec.knownReplicas().orElse(0L) < replicas)
+                .isPresent();
+    }
+}
