@@ -1,5 +1,7 @@
 package io.skep.drivers;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.schema.Schema;
@@ -88,11 +90,13 @@ public interface Driver {
     }
 
     /** Creates or completes the host. Returns it in the ready state, as {@link #find} would. */
+    @RequiresEffect({Effect.StartsMachine.class, Effect.RestartsMachine.class})
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException;
 
     /**
      * Removes the host and everything created for it. For a topology's last host, also removes the shared resources.
      */
+    @RequiresEffect(Effect.DeletesMachine.class)
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException;
 
     /**

@@ -1,5 +1,7 @@
 package io.skep.drivers;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Set;
@@ -31,5 +33,6 @@ public interface PowerControl {
      * Puts a host into the desired power state and waits until it gets there. Does nothing if it is already in that
      * state.
      */
+    @RequiresEffect({Effect.StartsMachine.class, Effect.StopsMachine.class})
     void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException;
 }

@@ -11,6 +11,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -99,6 +100,7 @@ public record AcceptHostKey(Address address, String name, Entries settings) impl
     }
 
     @Override
+    @WithoutEffect("this driver only finds the machine that a provider has created")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Site site = VmAccess.forApply(context, address, settings);
         Found host = Drivers.named(VmReference.DRIVER).create(site, new HostTag(context.ownership(), address, name));

@@ -111,7 +111,10 @@ public sealed interface Effect {
     /** Sets a node's labels or availability. The swarm stops the tasks whose constraints the node then breaks. */
     record UpdatesNode(Address subject) implements Effect {}
 
-    /** Unlocks a manager, which then counts toward the quorum again. */
+    /**
+     * Unlocks a manager, which then counts toward the quorum again. If its overlay networking does not start and it runs no standalone
+     * container, its engine restarts before the node is back.
+     */
     record UnlocksManager(Address subject) implements Effect {}
 
     /** Confirms that a node is back in service, or tells other systems so. The node's last such step ends its outage. */

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.ProvidedMachine;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.protocol.ProviderClient.Reply;
 import io.skep.plans.remote.RemoteException;
@@ -45,6 +46,7 @@ record DestroyObject(Address address) implements Step {
     }
 
     @Override
+    @RequiresEffect(Effect.ErasesData.class)
     public Entries runDeposed(ApplyContext context, Address storedAs) throws RemoteException, InterruptedException {
         Entries outputs = context.outputs(storedAs);
         Optional<ProviderObject> stored = ProviderObject.in(outputs);

@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -45,6 +46,7 @@ public final class ContainerNetworking {
     private ContainerNetworking() {}
 
     /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
+    @WithoutEffect("only advises the command")
     public static Optional<Finding> check(String name, ReadOnlyConnection host)
             throws RemoteException, InterruptedException {
         CommandResult result = host.query(COMMAND);

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -47,6 +48,7 @@ public record RunBackup(Address address, Address target, String volume, String s
         return runTimer(context, target, BackupScript.timerOf(volume), "the backup of volume " + volume);
     }
 
+    @RequiresEffect(Effect.InterruptsUsers.class)
     static Entries runTimer(ApplyContext context, Address target, String timer, String subject)
             throws RemoteException, InterruptedException {
         CommandResult result = context.connect(target).runDetached(context.stepId(), command(timer), line -> {

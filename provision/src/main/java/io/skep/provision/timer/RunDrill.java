@@ -2,6 +2,7 @@ package io.skep.provision.timer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -24,6 +25,7 @@ public record RunDrill(Address address, Address target, String volume, String st
     }
 
     @Override
+    @WithoutEffect("a drill starts and removes only its own containers and volumes")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         return RunBackup.runTimer(context, target, BackupScript.drillTimerOf(volume), "the drill of volume " + volume);
     }

@@ -1,6 +1,8 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.build.transfer.DockerBuild;
 import io.skep.swarm.build.transfer.EngineImages;
@@ -47,6 +49,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
      * With the containerd store, BuildKit takes the earlier stages for parts of their base image, and leaves them out of
      * its own limit. There skep chooses the records that were used least recently.
      */
+    @RequiresEffect(Effect.RemovesObject.class)
     private void pruneTo(long limit) throws RemoteException, InterruptedException {
         ApiPath prune = ApiPath.to("/build/prune");
         if (!new EngineImages(engine).usesContainerdStore()) {
@@ -78,6 +81,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
      * The legacy builder leaves each earlier stage, and the last step of a failed build, as an image without a name. They
      * are the next build's cache, and get names by which that build can remove them.
      */
+    @RequiresEffect(Effect.RemovesObject.class)
     private void keepLatestStages(ImageName image, DockerBuild.Outcome build)
             throws RemoteException, InterruptedException {
         Map<Integer, String> results = new TreeMap<>();

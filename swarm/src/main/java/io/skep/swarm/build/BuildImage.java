@@ -2,7 +2,9 @@ package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -34,7 +36,7 @@ import java.util.TreeMap;
  * @param prior the outputs of the previous build
  * @param revision how often the user has forced a rebuild
  */
-record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step.Harmless {
+record BuildImage(Address address, Entries spec, Entries prior, long revision) implements Step {
     static final Platform SIMULATED_PLATFORM = Platform.parse("linux/amd64");
 
     @Override
@@ -54,6 +56,12 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
     @Override
     public boolean isInterruptible() {
         return true;
+    }
+
+    /** A build removes the older builds that no service needs, and trims the build cache. */
+    @Override
+    public List<Effect> effects(PlanContext context) {
+        return List.of(new Effect.RemovesObject(address));
     }
 
     @Override

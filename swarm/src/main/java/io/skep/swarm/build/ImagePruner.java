@@ -1,6 +1,8 @@
 package io.skep.swarm.build;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.build.transfer.EngineImages;
@@ -93,6 +95,7 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
     }
 
     /** The containerd store only untags an image that the container of an ended task refers to, so its ID is removed too. */
+    @RequiresEffect(Effect.RemovesObject.class)
     private void remove(ImageName name) throws RemoteException, InterruptedException {
         Optional<ImageName> id = ImageView.find(engine, name).map(ImageView::id);
         engine.delete(name.removalPath());

@@ -238,7 +238,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * Copies the images that a node is missing. A node also gets the earlier builds that a service still runs or would roll
      * back to, as far as an engine has them.
      */
-    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost, Step.Harmless {
+    record CopyImages(Address address, Entries spec) implements ClusterStep.OnHost {
         @Override
         public String title() {
             return "Copy images to " + address.label();
@@ -247,6 +247,12 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
         @Override
         public boolean isInterruptible() {
             return true;
+        }
+
+        /** The node loses the older builds that no service needs. */
+        @Override
+        public List<Effect> effects(PlanContext context) {
+            return List.of(new Effect.RemovesObject(address));
         }
 
         @Override

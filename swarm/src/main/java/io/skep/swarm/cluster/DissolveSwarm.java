@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -71,6 +72,7 @@ public record DissolveSwarm(Address address) implements ClusterStep {
                         .isEmpty();
     }
 
+    @RequiresEffect(Effect.ErasesData.class)
     private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {
         int nodeCount = engine.nodes().size();
         int serviceCount = SwarmService.list(engine).size();

@@ -3,6 +3,7 @@ package io.skep.swarm.cluster;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -30,6 +31,7 @@ public record UpdateSwarm(
     }
 
     @Override
+    @WithoutEffect("the swarm's settings change while its tasks run")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
         Managers.execute(context, manager -> {

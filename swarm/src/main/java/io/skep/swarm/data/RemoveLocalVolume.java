@@ -7,7 +7,6 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
@@ -47,8 +46,8 @@ public record RemoveLocalVolume(Address address, Address host, String name, bool
         if (location.newest().isPresent()) {
             VolumeCopy copy = location.newest().get();
             VolumeMove.retire(context, location, copy.host());
-            copy.run(context, "stop", TimeLimits.scale(Duration.ofMinutes(5)).toSeconds());
-            copy.run(context, "erase");
+            copy.stopTasks(context, Duration.ofMinutes(5));
+            copy.erase(context);
         }
         return Entries.NONE;
     }

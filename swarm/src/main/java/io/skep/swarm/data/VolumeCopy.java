@@ -2,11 +2,14 @@ package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
@@ -127,6 +130,23 @@ public record VolumeCopy(Address host, String root, String name) {
         CommandResult result = context.connectReadOnly(host).query(command.withTimeout(READ_TIMEOUT));
         requireSuccess(result.exitCode(), result.stderr().lines().toList());
         return result.stdout();
+    }
+
+    /** Waits for the tasks that use this copy to end, and stops those that still run after the time limit. */
+    @RequiresEffect(Effect.InterruptsUsers.class)
+    void stopTasks(ApplyContext context, Duration limit) throws RemoteException, InterruptedException {
+        run(context, "stop", TimeLimits.scale(limit).toSeconds());
+    }
+
+    /** Keeps this copy as an old one under another name, where no task finds it. */
+    @RequiresEffect(Effect.InterruptsUsers.class)
+    void retire(ApplyContext context) throws RemoteException, InterruptedException {
+        run(context, "retire");
+    }
+
+    @RequiresEffect(Effect.ErasesData.class)
+    void erase(ApplyContext context) throws RemoteException, InterruptedException {
+        run(context, "erase");
     }
 
     Answer run(ApplyContext context, String action, Object... arguments) throws RemoteException, InterruptedException {

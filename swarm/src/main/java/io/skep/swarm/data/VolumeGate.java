@@ -2,12 +2,13 @@ package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -131,6 +132,7 @@ final class VolumeGate {
      * Stops the tasks, and waits until no container uses these copies. The forced update queues new tasks, whatever the restart
      * policy and without its delay.
      */
+    @RequiresEffect(Effect.InterruptsUsers.class)
     void close(List<VolumeCopy> copies) throws RemoteException, InterruptedException {
         label(Optional.empty(), names);
         Duration grace = Duration.ofSeconds(10);
@@ -143,7 +145,7 @@ final class VolumeGate {
             }
         }
         for (VolumeCopy copy : copies) {
-            copy.run(context, "stop", TimeLimits.scale(grace.plus(STOP_MARGIN)).toSeconds());
+            copy.stopTasks(context, grace.plus(STOP_MARGIN));
         }
     }
 
@@ -169,6 +171,7 @@ final class VolumeGate {
     }
 
     /** Gives the gates to a host's node, or to none. Every other node loses them first. */
+    @RequiresEffect(Effect.InterruptsUsers.class)
     void label(Optional<Address> host, List<String> volumes) throws RemoteException, InterruptedException {
         List<String> keys = volumes.stream().map(LocalVolumeSpec::gate).toList();
         String id =

@@ -1,6 +1,7 @@
 package io.skep.swarm.data;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -137,6 +138,7 @@ final class VolumeMove {
     }
 
     /** No task has written to the new copies. The sources become the newest even if those cannot be erased. */
+    @WithoutEffect("erases only the new copies, which no task has used")
     private void returnToSources(boolean mayRunAtSource) throws RemoteException, InterruptedException {
         if (mayRunAtSource) {
             gate.open(sources());
@@ -147,7 +149,7 @@ final class VolumeMove {
         }
         for (VolumeCopy target : targets()) {
             try {
-                target.run(context, "erase");
+                target.erase(context);
             } catch (RemoteException e) {
                 context.progress("warning: an unused copy may be left: " + ErrorText.of(e));
             }
@@ -217,7 +219,7 @@ final class VolumeMove {
     static void retire(ApplyContext context, VolumeLocation location, Address host) throws InterruptedException {
         for (VolumeCopy old : location.copiesBeside(host)) {
             try {
-                old.run(context, "retire");
+                old.retire(context);
             } catch (RemoteException e) {
                 context.progress("warning: an old copy keeps its name: " + ErrorText.of(e));
             }

@@ -1,5 +1,7 @@
 package io.skep.swarm.engineapi;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
@@ -53,25 +55,30 @@ public final class EngineApi extends EngineReader {
     }
 
     /** Patches a node's spec, as {@link #updateSpec} does. */
+    @RequiresEffect({Effect.UpdatesNode.class, Effect.DrainsNode.class})
     public boolean updateNode(String id, UnaryOperator<ObjectNode> patch) throws RemoteException, InterruptedException {
         return updateSpec(ApiPath.to("/nodes", id), ApiPath.to("/nodes", id, "update"), patch);
     }
 
     /** Patches a service's spec, as {@link #updateSpec} does. */
+    @RequiresEffect(Effect.StopsTasks.class)
     public boolean updateService(String id, UnaryOperator<ObjectNode> patch)
             throws RemoteException, InterruptedException {
         return updateSpec(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), patch);
     }
 
+    @RequiresEffect({Effect.DemotesManager.class, Effect.PromotesNode.class})
     public boolean setNodeRole(String id, String role) throws RemoteException, InterruptedException {
         return updateNode(id, spec -> spec.put("Role", role));
     }
 
     /** Removes a node's entry, even if the node is not down. The managers still refuse to remove a Raft member. */
+    @RequiresEffect(Effect.EndsMembership.class)
     public void removeNode(String id) throws RemoteException, InterruptedException {
         delete(ApiPath.to("/nodes", id).with("force", "true"));
     }
 
+    @RequiresEffect(Effect.EndsMembership.class)
     public void leaveSwarm(boolean force) throws RemoteException, InterruptedException {
         post(ApiPath.to("/swarm/leave").with("force", Boolean.toString(force)));
     }
@@ -112,11 +119,13 @@ public final class EngineApi extends EngineReader {
     }
 
     /** Replaces the object at a path. */
+    @RequiresEffect({Effect.StopsTasks.class, Effect.UpdatesNode.class, Effect.InterruptsUsers.class})
     public void put(ApiPath path, JsonNode body) throws RemoteException, InterruptedException {
         call("PUT", path, EngineJson.write(body), DEFAULT_TIMEOUT);
     }
 
     /** Deletes the object at a path. Succeeds if the object does not exist. */
+    @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
     public void delete(ApiPath path) throws RemoteException, InterruptedException {
         try {
             call("DELETE", path, "", DEFAULT_TIMEOUT);
@@ -136,6 +145,7 @@ public final class EngineApi extends EngineReader {
      *
      * @return whether an update was sent
      */
+    @RequiresEffect({Effect.StopsTasks.class, Effect.UpdatesNode.class, Effect.InterruptsUsers.class})
     public boolean updateSpec(ApiPath readPath, ApiPath writePath, UnaryOperator<ObjectNode> patch)
             throws RemoteException, InterruptedException {
         return updateSpec(readPath, writePath, (_, spec) -> patch.apply(spec), _ -> false, RegistryAuth.NONE);
@@ -145,6 +155,7 @@ public final class EngineApi extends EngineReader {
      * Updates a spec with a patch that also receives the whole object, and sends the registry credentials that the swarm
      * passes to its nodes. An object that matches {@code forceSend} is sent even if it is unchanged.
      */
+    @RequiresEffect({Effect.StopsTasks.class, Effect.UpdatesNode.class, Effect.InterruptsUsers.class})
     public boolean updateSpec(
             ApiPath readPath,
             ApiPath writePath,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -57,6 +58,7 @@ public record RemoveLegacyContainer(
     }
 
     /** Removes the container together with the anonymous volume that its image declares. */
+    @RequiresEffect(Effect.RemovesObject.class)
     static void remove(EngineApi engine, LegacyContainer container) throws RemoteException, InterruptedException {
         engine.delete(
                 ApiPath.to("/containers", container.id()).with("force", "true").with("v", "true"));

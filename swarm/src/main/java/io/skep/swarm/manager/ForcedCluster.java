@@ -1,6 +1,8 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -24,6 +26,7 @@ public final class ForcedCluster {
      * Returns the body of {@code POST /swarm/init}. The settings that are fixed at initialization are sent again,
      * because the engine would otherwise reset them to its defaults. The engine keeps all other settings.
      */
+    @RequiresEffect(Effect.InterruptsNode.class)
     public static ObjectNode initRequest(ApplyContext context, Address host, Entries spec, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);

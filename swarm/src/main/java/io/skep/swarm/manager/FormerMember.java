@@ -2,6 +2,8 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -42,6 +44,7 @@ public final class FormerMember {
     }
 
     /** Makes the host leave if it is a former member, and returns whether it was one. */
+    @RequiresEffect({Effect.JoinsSwarm.class, Effect.EndsMembership.class})
     public static boolean leave(ApplyContext context, Address node, Membership membership)
             throws RemoteException, InterruptedException {
         Optional<NodeIdentity> identity = Managers.find(context) instanceof Managers.SearchResult.Reached manager

@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -37,6 +38,7 @@ public final class SwarmDirectory {
     }
 
     /** Returns the step with which the user takes a host out of its swarm and keeps that swarm's data. */
+    @WithoutEffect("only advises the command")
     public static NextStep setAside(Address host, String dataRoot) {
         return new NextStep.RunOnHost(
                 host.label(),

@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -203,6 +204,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         }
 
         @Override
+        @RequiresEffect(Effect.RemovesObject.class)
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             Entries desired = context.resolve(spec);
             String name = ConfigNetworkSpec.of(desired).dockerName(address);
@@ -256,6 +258,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
         }
 
         @Override
+        @RequiresEffect(Effect.RemovesObject.class)
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             if (!(context.observed(target().engine()) instanceof Observed.Present)) {
                 return Entries.NONE;

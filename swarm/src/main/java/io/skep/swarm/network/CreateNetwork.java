@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
@@ -84,6 +85,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
      * a network first and allocates addresses later. It reports a failed allocation only in its log, and the network
      * never gets a driver.
      */
+    @RequiresEffect(Effect.RemovesObject.class)
     private SwarmNetwork awaitAllocation(EngineApi manager, ApplyContext context, SwarmNetwork created)
             throws RemoteException, InterruptedException {
         Backoff backoff = context.backoff(ALLOCATION_TIMEOUT, POLL_INTERVAL);

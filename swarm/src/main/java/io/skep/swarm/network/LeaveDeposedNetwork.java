@@ -3,6 +3,7 @@ package io.skep.swarm.network;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -60,6 +61,7 @@ public record LeaveDeposedNetwork(Address address) implements ObjectStep {
         return Entries.NONE;
     }
 
+    @RequiresEffect(Effect.InterruptsUsers.class)
     private List<String> detachServices(EngineApi manager, ApplyContext context, String currentId)
             throws RemoteException, InterruptedException {
         Set<String> deposedIds = Networks.findAll(manager, context, address).stream()

@@ -1,6 +1,8 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -83,6 +85,7 @@ final class NetworkRemover {
     }
 
     /** Deletes a network. {@code detached} says that no service is about to leave it. */
+    @RequiresEffect(Effect.RemovesObject.class)
     static void delete(EngineApi manager, String id, boolean detached) throws RemoteException, InterruptedException {
         try {
             manager.delete(ApiPath.to("/networks", id));

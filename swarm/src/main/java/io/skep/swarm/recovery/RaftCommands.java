@@ -3,6 +3,8 @@ package io.skep.swarm.recovery;
 import static io.skep.plans.remote.Command.mutating;
 import static io.skep.plans.remote.Command.readOnly;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -25,6 +27,7 @@ public final class RaftCommands {
     private static final String REQUIRE_SYSTEMD =
             "command -v systemctl > /dev/null || { echo 'this needs systemd, which can stop the engine with its socket' >&2; exit 1; }\n";
 
+    @RequiresEffect(Effect.RestartsEngine.class)
     private static final String PACK_SCRIPT = REQUIRE_SYSTEMD + """
             umask 077
             rm -f "$2" "$2.part"
@@ -35,8 +38,10 @@ public final class RaftCommands {
             [ "$packed" = 0 ] || rm -f "$2" "$2.part"
             systemctl start docker.service && [ "$packed" = 0 ]
             """;
+
     private static final int MAX_OUTPUT_LENGTH = 200;
 
+    @RequiresEffect(Effect.RestartsEngine.class)
     private static final String UNPACK_SCRIPT = REQUIRE_SYSTEMD + """
             hold() {
               [ -w "$1" ] || return 0
@@ -95,6 +100,7 @@ public final class RaftCommands {
     }
 
     /** Returns a command that stops the engine, archives the directory and restarts the engine. */
+    @RequiresEffect(Effect.RestartsEngine.class)
     static Command pack(String dataRoot) {
         return scriptCommand(PACK_SCRIPT, dataRoot, backupArchivePath(dataRoot));
     }
@@ -103,6 +109,7 @@ public final class RaftCommands {
      * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the engine. The engine would run the tasks of the manager that was backed up at once, so its
      * {@code containers} directory is mounted read-only until {@link #allowContainers} or a reboot. Existing containers stay writable.
      */
+    @RequiresEffect(Effect.RestartsEngine.class)
     static Command unpack(String dataRoot, String sha256, String timestamp) {
         return scriptCommand(
                 UNPACK_SCRIPT,

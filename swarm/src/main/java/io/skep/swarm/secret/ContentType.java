@@ -10,6 +10,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -174,6 +175,7 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
         }
 
         @Override
+        @WithoutEffect("only labels change, which no task reads")
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             ContentKind kind = ContentKind.of(address);
             Optional<String> name = ObjectOutputs.of(context.outputs(address)).name();

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -57,6 +58,7 @@ public record RemoveContent(Address address) implements ObjectStep {
                 () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, address, keepId)));
     }
 
+    @RequiresEffect({Effect.RemovesObject.class, Effect.ErasesData.class})
     private static Entries tryRemove(EngineApi manager, ApplyContext context, Address address, Optional<String> keepId)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);

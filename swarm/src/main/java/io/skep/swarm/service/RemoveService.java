@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -60,6 +61,7 @@ public record RemoveService(Address address) implements ObjectStep {
         return Entries.NONE;
     }
 
+    @RequiresEffect(Effect.StopsTasks.class)
     private Optional<String> remove(EngineApi manager, ApplyContext context)
             throws RemoteException, InterruptedException {
         Optional<String> id = SwarmService.named(manager, dockerName())

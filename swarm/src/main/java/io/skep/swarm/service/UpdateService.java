@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -58,6 +59,7 @@ public record UpdateService(
         return Managers.execute(context, manager -> update(manager, context, address, desired, removed));
     }
 
+    @RequiresEffect(Effect.StopsTasks.class)
     static Entries update(EngineApi manager, ApplyContext context, Address address, Entries desired, Entries removed)
             throws RemoteException, InterruptedException {
         SwarmService service = SwarmService.require(manager, ObjectNames.dockerName(address));

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -46,6 +47,7 @@ public record RemoveVolume(Address address) implements ObjectStep {
                 () -> Managers.executeOnce(context, manager -> tryRemove(manager, context, name)));
     }
 
+    @RequiresEffect(Effect.ErasesData.class)
     private static Entries tryRemove(EngineApi manager, ApplyContext context, String name)
             throws RemoteException, InterruptedException {
         Optional<SwarmVolume> existing =

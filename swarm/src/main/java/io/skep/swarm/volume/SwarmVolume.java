@@ -1,5 +1,7 @@
 package io.skep.swarm.volume;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -53,6 +55,7 @@ public record SwarmVolume(JsonNode json) implements SwarmObject {
      * Sets the availability, rereading the volume and retrying after a concurrent update. Returns false if the volume
      * does not exist.
      */
+    @RequiresEffect(Effect.InterruptsUsers.class)
     static boolean setAvailability(EngineApi manager, String name, String availability)
             throws RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {

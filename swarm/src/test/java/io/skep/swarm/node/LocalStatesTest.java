@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.ResourceUpdateFixture;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.membership.CheckUnlockKey;
@@ -342,6 +343,18 @@ class LocalStatesTest {
         Fleet fleet = withLockedManagerWithoutGossip();
         fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, fleet.engine("c")::silence);
         fleet.engine("b").answers(NetworkAgent.LIST_SOCKETS, socketOn("0044"));
+
+        assertThatThrownBy(() -> fleet.context.run(List.of(new UnlockNode(B))))
+                .hasMessageContaining("b: the engine did not start its overlay networking");
+        assertThat(fleet.engine("b").commands()).doesNotContain(NetworkAgent.RESTART_ENGINE.line());
+    }
+
+    @Test
+    void an_engine_without_overlay_networking_is_left_to_the_user_if_it_runs_a_standalone_container() throws Exception {
+        Fleet fleet = withLockedManagerWithoutGossip();
+        fleet.engine("b")
+                .containers()
+                .runExternally("ledger", EngineJson.object().put("Image", "ledger:1"));
 
         assertThatThrownBy(() -> fleet.context.run(List.of(new UnlockNode(B))))
                 .hasMessageContaining("b: the engine did not start its overlay networking");

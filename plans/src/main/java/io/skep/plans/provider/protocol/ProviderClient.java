@@ -1,6 +1,8 @@
 package io.skep.plans.provider.protocol;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.provider.protocol.ProviderSchema.FunctionSchema;
 import io.skep.plans.provider.protocol.ProviderSchema.TypeSchema;
 import io.skep.plans.remote.RemoteException;
@@ -113,6 +115,7 @@ public interface ProviderClient {
      *
      * @param context proves that a step is calling
      */
+    @RequiresEffect({Effect.UpdatesProviderObject.class, Effect.ErasesData.class})
     Reply apply(ApplyContext context, TypeSchema type, Value prior, Reply planned, Value config)
             throws RemoteException, InterruptedException;
 

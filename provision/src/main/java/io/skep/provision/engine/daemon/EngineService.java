@@ -1,5 +1,7 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
@@ -23,6 +25,7 @@ public final class EngineService {
             dockerd --validate --config-file %1$s 2>&1
             """.formatted(EngineFiles.DAEMON_JSON));
 
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     private static final String RESTART_SCRIPT = TimeLimits.scaleScript("""
             systemctl daemon-reload
             systemctl is-enabled --quiet docker.service || systemctl enable --quiet docker.service
@@ -40,6 +43,7 @@ public final class EngineService {
      * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
      * do themselves, and resets systemd's start limit, which a bad configuration exhausts.
      */
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public static final Command RESTART =
             Command.mutating("sh", "-c", RESTART_SCRIPT).withTimeout(TIMEOUT);
 
@@ -47,6 +51,7 @@ public final class EngineService {
      * Like {@link #RESTART}, but also reopens the sockets at their configured addresses. It stops the service first,
      * because systemd does not open the socket of a running service.
      */
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public static final Command REOPEN = Command.mutating("sh", "-c", TimeLimits.scaleScript("""
             systemctl daemon-reload
             timeout 180 systemctl stop docker.service docker.socket || exit 1
@@ -61,6 +66,7 @@ public final class EngineService {
     public static final Command RELOAD = reloadCommand("systemctl reload docker.service");
 
     /** Stops the engine and its socket. */
+    @RequiresEffect(Effect.StopsEngine.class)
     public static final Command STOP = Command.mutating("systemctl", "stop", "docker.socket", "docker.service");
 
     /** Prints the last lines of the engine's journal. */

@@ -1,5 +1,8 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.retry.TimeLimits;
 import java.time.Duration;
@@ -59,6 +62,7 @@ public final class RootlessService {
     /**
      * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
      */
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     private static final Command RESTART = Command.mutating(
                     "sh",
                     "-c",
@@ -74,6 +78,7 @@ public final class RootlessService {
     private static final Command RELOAD =
             EngineService.reloadCommand(MARKER_USER_VARIABLES + "$own systemctl --user reload docker.service");
 
+    @RequiresEffect({Effect.StopsEngine.class, Effect.RestartsEngine.class, Effect.StartsEngine.class})
     private static final Command STOP =
             Command.mutating("sh", "-c", MARKER_USER_VARIABLES + "$own systemctl --user stop docker.service\n");
 
@@ -90,12 +95,14 @@ public final class RootlessService {
             done
             """.formatted(PATH));
 
+    @WithoutEffect("only collects the commands, whose accessors are marked")
     public static final ServiceControl CONTROL = new ServiceControl(RESTART, RESTART, RELOAD, STOP, JOURNAL);
 
     /**
      * Stops the user's engine and allows root's engine to start again. The user's images and volumes are kept, and
      * systemd lingering stays enabled for the user.
      */
+    @RequiresEffect({Effect.StopsEngine.class, Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public static final Command DISABLE = Command.mutating(
                     "sh", "-c", """
             set -e
@@ -134,6 +141,7 @@ public final class RootlessService {
      * Returns a command that stops root's engine and sets up the user's engine without starting it. The marker file is
      * written last.
      */
+    @RequiresEffect({Effect.StopsEngine.class, Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public static Command enableCommand(String user) {
         return Command.mutating(
                         "sh",

@@ -1,5 +1,8 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.provision.facts.HostFacts;
@@ -13,7 +16,19 @@ import java.time.Duration;
  * @param reload reloads {@code daemon.json} and waits for the reload event
  * @param journal prints the last lines of the engine's log
  */
-public record ServiceControl(Command restart, Command reopen, Command reload, Command stop, Command journal) {
+public record ServiceControl(
+        @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
+        Command restart,
+
+        @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
+        Command reopen,
+
+        Command reload,
+
+        @RequiresEffect({Effect.StopsEngine.class, Effect.RestartsEngine.class, Effect.StartsEngine.class})
+        Command stop,
+
+        Command journal) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -34,12 +49,14 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
 
     private static final Command LOG = Command.readOnly("tail", "-n", "60", "/var/log/docker.log");
 
+    @WithoutEffect("only collects the commands, whose accessors are marked")
     private static final ServiceControl SYSTEMD = new ServiceControl(
             EngineService.RESTART,
             EngineService.REOPEN,
             EngineService.RELOAD,
             EngineService.STOP,
             EngineService.JOURNAL);
+
     private static final ServiceControl OPENRC = forInitScript("rc-service", "rc-update add docker default");
     private static final ServiceControl SYSVINIT = forInitScript("service", "update-rc.d docker defaults");
 
@@ -57,6 +74,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
      * if nothing is running, as Debian's does. Script output is meant for a terminal and is discarded. The restart
      * fails if the old process survives, because it would respond with its old settings.
      */
+    @WithoutEffect("only collects the commands, whose accessors are marked")
     private static ServiceControl forInitScript(String program, String enableAtBoot) {
         String script = TimeLimits.scaleScript("""
                 %2$s > /dev/null 2>&1

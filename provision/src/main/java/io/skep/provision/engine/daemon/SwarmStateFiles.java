@@ -1,5 +1,6 @@
 package io.skep.provision.engine.daemon;
 
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
@@ -23,6 +24,7 @@ public final class SwarmStateFiles {
     private SwarmStateFiles() {}
 
     /** Throws an error that names the damaged files and how to repair them, if there are any. */
+    @WithoutEffect("only advises the command")
     public static void check(EngineHost host, EngineFiles files) throws RemoteException, InterruptedException {
         String directory = files.daemonJson().path("data-root").asString("/var/lib/docker") + "/swarm";
         List<String> damaged = new ArrayList<>();

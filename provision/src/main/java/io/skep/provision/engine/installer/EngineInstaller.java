@@ -1,5 +1,7 @@
 package io.skep.provision.engine.installer;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.spec.EngineSource;
 import io.skep.provision.engine.spec.EngineVersion;
@@ -64,6 +66,7 @@ public interface EngineInstaller {
      * @param version one of {@link #parseVersions}, or empty for the package manager's default
      * @param listing the output of {@link #listVersions}
      */
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     Command install(Optional<String> version, String listing);
 
     /** Returns a read-only command that succeeds if the installed engine came from this source. */
@@ -122,6 +125,7 @@ public interface EngineInstaller {
     /** Can exclude the engine from an upgrade of the system. */
     interface WithSystemUpgrade extends EngineInstaller {
         /** Returns a long-running command that upgrades all packages that are not held. */
+        @RequiresEffect({Effect.RestartsMachine.class, Effect.StartsMachine.class})
         Command upgradeSystem(HostFacts facts);
     }
 
@@ -131,6 +135,7 @@ public interface EngineInstaller {
          * Returns a long-running command that removes the engine and its package source, but never its data. It must run
          * after {@link #releaseHold}.
          */
+        @RequiresEffect(Effect.StopsEngine.class)
         Command uninstall();
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.step;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -28,6 +30,7 @@ public final class SystemPatches {
             """);
 
     /** Returns immediately and reboots the host a moment later. */
+    @RequiresEffect({Effect.RestartsMachine.class, Effect.StartsMachine.class})
     public static final Command REBOOT = Command.mutating("sh", "-c", """
             touch %s || exit 1
             if [ -d /run/systemd/system ]; then exec systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1 systemctl start reboot.target --job-mode=replace-irreversibly --no-block; fi
@@ -40,6 +43,7 @@ public final class SystemPatches {
      * Returns the long-running command that upgrades the packages, or empty if the system has no package manager that
      * supports holds.
      */
+    @RequiresEffect({Effect.RestartsMachine.class, Effect.StartsMachine.class})
     static Optional<Command> upgradeCommand(HostFacts facts) {
         return Installers.find(facts).orElse(null) instanceof EngineInstaller.WithSystemUpgrade installer
                 ? Optional.of(installer.upgradeSystem(facts))

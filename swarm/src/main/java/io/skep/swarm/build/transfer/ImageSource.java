@@ -1,6 +1,7 @@
 package io.skep.swarm.build.transfer;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
@@ -34,6 +35,7 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
         }
     }
 
+    @WithoutEffect("removes only the incomplete image that it has just sent")
     private void load(ApplyContext context, EngineApi target, SavedImage saved)
             throws IOException, RemoteException, InterruptedException {
         EngineImages images = new EngineImages(target);
@@ -106,6 +108,7 @@ public record ImageSource(List<EngineLocation> locations, ImageName image, Platf
     }
 
     /** The containerd store lists an image that it could not unpack, and fails only when a container needs it. */
+    @WithoutEffect("removes only the container that it has just created")
     private static void requireUnpacked(EngineApi target, ImageName image, Platform platform)
             throws RemoteException, InterruptedException {
         ObjectNode container = EngineJson.object().put("Image", image.text());

@@ -1,6 +1,7 @@
 package io.skep.swarm.build.transfer;
 
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
@@ -95,6 +96,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
      * Returns an image with the same files and settings, in one layer. It is read from a container that never starts, and
      * so needs none of the blobs that the containerd store may be missing.
      */
+    @WithoutEffect("removes only the container that skep created to read an image")
     static SavedImage flatten(ImageName name, WorkDirectory directory)
             throws IOException, RemoteException, InterruptedException {
         EngineApi engine = new EngineApi(directory.location().label(), directory.connection());

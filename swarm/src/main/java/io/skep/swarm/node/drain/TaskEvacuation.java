@@ -1,6 +1,8 @@
 package io.skep.swarm.node.drain;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -221,6 +223,7 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
             return OwnerLabels.SURGE_PREFIX + nodeId;
         }
 
+        @RequiresEffect({Effect.DrainsNode.class, Effect.ReturnsNode.class})
         private static void updateReplicas(ApplyContext context, ReplicaStatus service, ReplicaUpdate update)
                 throws RemoteException, InterruptedException {
             Managers.execute(context, manager -> {

@@ -3,6 +3,7 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
@@ -53,6 +54,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
     }
 
     @Override
+    @RequiresEffect(Effect.JoinsSwarm.class)
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, address);
         Instant deadline = context.now().plus(TimeLimits.scale(JOIN_TIMEOUT));

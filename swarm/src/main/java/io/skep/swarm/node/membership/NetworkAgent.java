@@ -1,6 +1,9 @@
 package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -16,6 +19,8 @@ import java.util.regex.Pattern;
 public final class NetworkAgent {
 
     public static final Command LIST_SOCKETS = Command.readOnly("cat", "/proc/net/udp", "/proc/net/udp6");
+
+    @RequiresEffect(Effect.RestartsEngine.class)
     public static final Command RESTART_ENGINE =
             Command.mutating("systemctl", "restart", "docker").withTimeout(Duration.ofMinutes(5));
 
@@ -41,6 +46,7 @@ public final class NetworkAgent {
     }
 
     /** Returns the error for a missing agent that skep does not restart. */
+    @WithoutEffect("only advises the command")
     public static RemoteException missingError(Address node) {
         return new RemoteException(
                         node.label() + ": the engine did not start its overlay networking, so nothing listens on port"

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -52,6 +53,7 @@ public record RemoveBrokenJoin(Address address) implements ClusterStep.OnHost {
                 context, manager -> removeEntries(manager, findOrphans(manager, context, address, currentNodeId)));
     }
 
+    @RequiresEffect(Effect.RemovesObject.class)
     private Entries removeEntries(EngineApi manager, List<NodeView> orphans)
             throws RemoteException, InterruptedException {
         if (!orphans.stream().allMatch(NodeView::isDown)) {

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -75,6 +76,7 @@ public record RenewAddresses(Address address) implements Step {
      * Demotes and promotes one manager. Requests go directly to the two engines involved, because the set of managers
      * changes along the way.
      */
+    @RequiresEffect(Effect.InterruptsNode.class)
     private void renew(ApplyContext context, StaleAddress stale) throws RemoteException, InterruptedException {
         EngineApi standIn = HostEngines.api(context, address);
         EngineApi staleManager = HostEngines.api(context, stale.node());
@@ -99,6 +101,7 @@ public record RenewAddresses(Address address) implements Step {
         awaitRoleChange(context, stale.node(), () -> standIn.node(id), NodeView::isReachable, NodeView::describe);
     }
 
+    @RequiresEffect(Effect.InterruptsNode.class)
     private void demoteStandIn(ApplyContext context) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(context, address);
         Managers.execute(context, manager -> {

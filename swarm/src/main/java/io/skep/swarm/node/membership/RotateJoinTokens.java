@@ -2,6 +2,7 @@ package io.skep.swarm.node.membership;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,6 +20,7 @@ public record RotateJoinTokens(Address address) implements ClusterStep, Step.Har
     }
 
     @Override
+    @WithoutEffect("members do not need the tokens")
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ApiPath update =
                 ApiPath.to("/swarm/update").with("rotateWorkerToken", "true").with("rotateManagerToken", "true");

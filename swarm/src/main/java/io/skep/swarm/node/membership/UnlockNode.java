@@ -3,6 +3,7 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -55,13 +56,24 @@ public record UnlockNode(Address address) implements ClusterStep.OnHost {
         return outputs;
     }
 
-    /** Restarts the engine, unless the quorum needs it. A swarm's only manager was unlocked with the user's key. */
+    /**
+     * Restarts the engine, unless the quorum needs it or the restart would stop containers that the plan did not name. A swarm's only
+     * manager was unlocked with the user's key.
+     */
+    @RequiresEffect({Effect.UnlocksManager.class, Effect.ReturnsNode.class})
     private boolean restartEngine(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        if (!Quorum.read(context, id).toleratesOutage()) {
+        if (!Quorum.read(context, id).toleratesOutage() || runsStandaloneContainers(context)) {
             return false;
         }
         context.progress("restarting the engine, which did not start its overlay networking when it was unlocked");
         return context.connect(host()).run(NetworkAgent.RESTART_ENGINE).isSuccess();
+    }
+
+    /** The keepers of volumes are skep's own, and start again with the engine. */
+    private boolean runsStandaloneContainers(ApplyContext context) throws RemoteException, InterruptedException {
+        return HostEngines.reader(context, address).containers(/* all= */ false).stream()
+                .filter(container -> !container.labels().has("com.docker.swarm.task.id"))
+                .anyMatch(container -> container.names().stream().noneMatch(name -> name.startsWith("/skep-keeper-")));
     }
 
     private boolean unlockIfLocked(ApplyContext context) throws RemoteException, InterruptedException {

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.installer.binaries;
 
+import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.installer.EngineInstaller;
@@ -144,6 +146,7 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
      * is always restarted, because two archives can have the same version.
      */
     @Override
+    @RequiresEffect({Effect.RestartsEngine.class, Effect.StartsEngine.class})
     public Command install(Optional<String> version, String listing) {
         String[] directoryAndVersion = listing.lines()
                 .filter(line -> version.isEmpty() || parseVersion(line).equals(version.get()))
