@@ -114,6 +114,11 @@ class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_while_some_resources_go_for_good_and_others_come() throws Exception {
+        runSeries(new Series("losing", LossScenarios::scenario, Math.ceilDiv(RUNS, 15)));
+    }
+
+    @Test
     void advice_works_after_disasters() throws Exception {
         runSeries(new Series("disastrous", DisasterScenarios::scenario, Math.min(Math.ceilDiv(RUNS, 40), 5_000)));
     }

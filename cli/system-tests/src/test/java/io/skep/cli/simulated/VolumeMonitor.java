@@ -67,6 +67,14 @@ public final class VolumeMonitor {
         return volumes.containsKey(name);
     }
 
+    /** Returns the volumes that a topology has declared, and of which some host has data. */
+    public synchronized List<String> withData() {
+        return volumes.keySet().stream()
+                .filter(name ->
+                        world.names().stream().anyMatch(host -> read(host, name).isPresent()))
+                .toList();
+    }
+
     /** Returns whether a plan has listed this volume as a permanent loss, and no later one has wanted it. */
     public boolean isGivenUp(String name) {
         return Optional.ofNullable(volumes.get(name))

@@ -7,12 +7,15 @@ import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.TopologyShape;
 import io.skep.cli.simulated.invariants.AccurateHealthReports;
 import io.skep.cli.simulated.invariants.Invariant;
+import io.skep.cli.simulated.invariants.LossesGoLast;
 import io.skep.cli.simulated.invariants.ProtectionHolds;
 import io.skep.cli.simulated.invariants.VolumesComplete;
 import io.skep.cli.simulation.SimulationHarness.RunResult;
 import io.skep.drivers.HostTag;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -155,6 +158,21 @@ class InvariantViolationsTest {
                 Duration.ZERO,
                 false);
         assertThat(violatedInvariants(failed)).contains("RefusedEarly");
+    }
+
+    @Test
+    void detects_a_machine_that_is_deleted_after_a_step_has_failed() {
+        PlannedStep first = successfulRun.plan().orElseThrow().steps().getFirst();
+        harness.losses().onEvent(new Event.StepFailed("earlier", first.step(), "no", Duration.ZERO), harness);
+
+        assertThat(violationAfterDeletingDeltaIn(first)).contains("machine delta#", "after the failure of [earlier]");
+    }
+
+    private String violationAfterDeletingDeltaIn(PlannedStep step) {
+        harness.losses().onEvent(new Event.StepStarted(step.id(), step.step()), harness);
+        harness.world().vanish("delta");
+        harness.losses().endStep(harness);
+        return new LossesGoLast().findViolation(harness, successfulRun).orElseThrow();
     }
 
     @Test

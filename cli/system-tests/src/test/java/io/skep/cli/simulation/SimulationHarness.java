@@ -3,6 +3,7 @@ package io.skep.cli.simulation;
 import io.skep.cli.components.Components;
 import io.skep.cli.simulated.CompetingProcess;
 import io.skep.cli.simulated.DisruptionMonitor;
+import io.skep.cli.simulated.LossMonitor;
 import io.skep.cli.simulated.MemoryStore;
 import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.OperatorCommands;
@@ -33,6 +34,7 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -40,18 +42,15 @@ import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
  * Runs a sequence of simulated skep processes that plan and apply against one simulated world and one state. Everything
@@ -80,6 +79,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final UnlockKeyOperator keeper;
     private final DisruptionMonitor disruptions;
     private final VolumeMonitor volumes;
+    private final LossMonitor losses = new LossMonitor();
     private final ForeignNetworks foreignNetworks;
     private final FakeCloudProvider provider = new FakeCloudProvider(new RequestInterceptor());
     private final CompetingProcess rival = new CompetingProcess();
@@ -161,6 +161,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public VolumeMonitor volumes() {
         return volumes;
+    }
+
+    public LossMonitor losses() {
+        return losses;
     }
 
     public FakeCloudProvider provider() {
@@ -303,6 +307,7 @@ public final class SimulationHarness implements AutoCloseable {
         faultFree &= operation.kill() == 0 && operation.faults().isEmpty();
         disruptions.startProcess(shape);
         volumes.startProcess(shape);
+        losses.startProcess();
         running = true;
         Optional<State> priorState = store.load();
         Instant start = clock.now();
@@ -334,6 +339,7 @@ public final class SimulationHarness implements AutoCloseable {
                 .map(step -> step.error() + step.nextSteps())
                 .toList()));
         failure.ifPresent(cause -> messages.add(String.valueOf(cause.getMessage())));
+        losses.endStep(this);
         running = false;
         faults = Fate.NONE;
         List<String> stepIds = List.copyOf(startedStepIds);
@@ -409,6 +415,7 @@ public final class SimulationHarness implements AutoCloseable {
     }
 
     private void onEvent(Event event) {
+        losses.onEvent(event, this);
         switch (event) {
             case Event.StepStarted(String id, var step) -> {
                 startedStepIds.add(id);
@@ -435,13 +442,8 @@ public final class SimulationHarness implements AutoCloseable {
     @Override
     public void close() {
         world.close();
-        if (!Files.isDirectory(dataDirectory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(dataDirectory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            LocalDirectory.deleteRecursively(dataDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

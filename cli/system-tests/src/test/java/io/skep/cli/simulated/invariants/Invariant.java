@@ -41,6 +41,7 @@ public interface Invariant {
                 new AccurateHealthReports(),
                 new ImpactIsUpperBound(),
                 new VolumesComplete(),
-                new ProtectionHolds());
+                new ProtectionHolds(),
+                new LossesGoLast());
     }
 }

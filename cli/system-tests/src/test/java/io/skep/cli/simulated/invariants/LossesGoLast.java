@@ -1,0 +1,55 @@
+package io.skep.cli.simulated.invariants;
+
+import io.skep.cli.simulated.LossMonitor;
+import io.skep.cli.simulated.LossMonitor.Asset;
+import io.skep.cli.simulated.LossMonitor.Disappearance;
+import io.skep.cli.simulation.SimulationHarness;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.resource.Kinds;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Guarantee 22: what is lost for good goes last, unless a later step needs it gone, and never after a step of that apply has failed. A
+ * teardown is exempt. The {@link LossMonitor} tells what was lost, and when.
+ */
+public final class LossesGoLast implements Invariant {
+
+    @Override
+    public Optional<String> findViolation(SimulationHarness harness, SimulationHarness.RunResult result) {
+        return result.plan()
+                .filter(plan -> !isTeardown(plan, result))
+                .flatMap(plan -> harness.losses().disappearances().stream()
+                        .filter(gone -> isLostForGood(gone.asset(), plan) && !mayBeFault(gone.asset(), result))
+                        .flatMap(loss -> judge(loss).stream())
+                        .findFirst());
+    }
+
+    /** Describes why a loss came at the wrong time, or returns empty if it did not. */
+    private static Optional<String> judge(Disappearance loss) {
+        String lost = loss.asset() + " was lost in " + loss.step();
+        return loss.failed().isEmpty()
+                ? Optional.empty()
+                : Optional.of(lost + " after the failure of " + loss.failed());
+    }
+
+    private static boolean isTeardown(Plan plan, SimulationHarness.RunResult result) {
+        return plan.desired().isEmpty()
+                || result.shape()
+                        .filter(shape -> !shape.setting("destroy").isEmpty())
+                        .isPresent();
+    }
+
+    /** A service or a secret that the topology keeps comes back as it was. A machine's disks and a volume's data do not. */
+    private static boolean isLostForGood(Asset asset, Plan plan) {
+        return !Set.of(Kinds.SERVICE, Kinds.SECRET).contains(asset.kind())
+                || plan.desired().keySet().stream()
+                        .noneMatch(address ->
+                                address.is(asset.kind()) && address.dashedName().equals(asset.name()));
+    }
+
+    /** The fault {@code gone} deletes a machine in the middle of any step, with all that only that machine has. */
+    private static boolean mayBeFault(Asset asset, SimulationHarness.RunResult result) {
+        return result.operation().faults().contains("gone") && !asset.kind().equals(LossMonitor.PROVIDER_OBJECT);
+    }
+}
