@@ -187,7 +187,7 @@ public final class SwarmTypes {
         });
         // An explicit autolock = false counts too, because autolock stays enabled until the swarm has been updated.
         boolean autolockConfigured = Optional.ofNullable(completed.get(Cluster.ADDRESS))
-                .flatMap(swarm -> SwarmSpec.of(swarm.spec()).autolock())
+                .flatMap(swarm -> SwarmSpec.of(swarm.spec()).autolock().known())
                 .isPresent();
         if (autolockConfigured) {
             nodes.forEach(node -> completed.put(node.address(), NodeType.requireUnlocked(node)));

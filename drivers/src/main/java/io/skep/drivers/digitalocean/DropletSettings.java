@@ -76,12 +76,12 @@ record DropletSettings(
     private static final SpecReader<DropletSettings> WITHOUT_DEFAULTS = SpecReader.of(DropletSettings.class);
 
     static DropletSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
     static DropletSettings known(Entries settings) {
-        return WITHOUT_DEFAULTS.read(settings);
+        return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
 
     List<String> problems(Entries given) {

@@ -60,12 +60,12 @@ record HetznerSettings(
     private static final SpecReader<HetznerSettings> WITHOUT_DEFAULTS = SpecReader.of(HetznerSettings.class);
 
     static HetznerSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
     static HetznerSettings known(Entries settings) {
-        return WITHOUT_DEFAULTS.read(settings);
+        return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
 
     String cloudInit(String hostname, SshKey hostKey, String loginLine) {

@@ -67,7 +67,7 @@ public record BackingVm(
     }
 
     static BackingVm of(Entries settings, Optional<String> foundAt) {
-        Settings read = Settings.READER.read(settings);
+        Settings read = Settings.READER.readKnownParts(settings);
         return new BackingVm(
                 Address.parse(foundAt.orElse(read.resource())),
                 read.parts().stream().map(Address::parse).toList(),

@@ -13,6 +13,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value.Entries;
@@ -31,7 +32,7 @@ record ChangedAddress(MachineIdentity identity) {
 
     /** The address in a driver's settings, and the new one in observed values. */
     private record Location(
-            Optional<String> address,
+            MaybeKnown<String> address,
             @Named(Observed.MOVED_TO) Optional<String> movedTo) {
         private static final SpecReader<Location> READER = SpecReader.of(Location.class);
 
@@ -51,11 +52,11 @@ record ChangedAddress(MachineIdentity identity) {
         HostSpec stored = HostSpec.of(host, target.spec());
         HostSpec desired = HostSpec.of(host, target.desired().orElse(target.spec()));
         Driver driver = Drivers.named(stored.driver());
-        Optional<String> address = Location.of(desired.settings()).address();
+        Optional<String> address = Location.of(desired.settings()).address().known();
         if (!driver.adopts()
                 || !desired.driver().equals(stored.driver())
                 || address.isEmpty()
-                || address.equals(Location.of(stored.settings()).address())
+                || address.equals(Location.of(stored.settings()).address().known())
                 || context.outputs(host.node()).entries().isEmpty()) {
             return atStoredAddress;
         }

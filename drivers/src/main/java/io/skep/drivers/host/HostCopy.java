@@ -20,7 +20,7 @@ final class HostCopy {
         String driver = simulated ? "simulated" : "lab";
         SortedMap<String, Value> settings = new TreeMap<>();
         if (HostOutputs.of(spec).driver().equals(Optional.of(driver))) {
-            settings.putAll(Values.entriesOf(spec, "settings").entries());
+            settings.putAll(HostSpec.Stored.of(spec).settings().entries());
             if (settings.keySet().removeAll(Set.of("publish_ports", "subnet", "address"))) {
                 copy.note("Hosts have other addresses, and publish no ports on this machine.");
             }

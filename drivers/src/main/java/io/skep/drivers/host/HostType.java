@@ -40,6 +40,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Conversions;
@@ -66,7 +67,7 @@ public final class HostType
     private static final Set<String> PASSWORDS = Set.of("passphrase", "password", "sudo_password");
 
     /** What this type reads from a {@code host} block. */
-    private record Block(Entries driver, Optional<String> name, Optional<Entries> engine) {
+    private record Block(Entries driver, MaybeKnown<String> name, Optional<Entries> engine) {
         private static final SpecReader<Block> READER = SpecReader.of(Block.class);
 
         static Block of(Entries values) {
@@ -188,7 +189,7 @@ public final class HostType
      * else its label.
      */
     public static String nameOf(EvaluatedBlock block) {
-        return Block.of(block.body()).name().orElse(block.address().label());
+        return Block.of(block.body()).name().known().orElse(block.address().label());
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -32,6 +34,10 @@ public final class VmAccess {
      * elsewhere, or one that only the machine's successor will admit.
      */
     static final String FORMER_KEY = "former_key";
+
+    private static final SpecReader<Addressing> ADDRESSING = SpecReader.of(Addressing.class);
+
+    private record Addressing(MaybeKnown<String> id, MaybeKnown<String> address) {}
 
     private VmAccess() {}
 
@@ -82,7 +88,7 @@ public final class VmAccess {
     /** Returns the settings of a host to import. Throws {@link ForeignHost} with the reason if they lead to no machine. */
     static Entries forImport(ReadContext context, RefreshTarget target) throws InterruptedException {
         Entries settings = forRefresh(context, target);
-        if (HostOutputs.of(settings).id().isPresent()) {
+        if (ADDRESSING.read(settings).id().known().isPresent()) {
             return settings;
         }
         BackingVm vm = BackingVm.of(settings, Optional.empty());
@@ -148,8 +154,10 @@ public final class VmAccess {
     }
 
     private static boolean hasAddress(Entries settings) {
-        return HostOutputs.of(settings)
+        return ADDRESSING
+                .read(settings)
                 .address()
+                .known()
                 .filter(address -> !address.isBlank())
                 .isPresent();
     }

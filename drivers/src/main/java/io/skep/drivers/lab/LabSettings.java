@@ -93,7 +93,7 @@ record LabSettings(
     private static final SpecReader<LabSettings> WITHOUT_DEFAULTS = SpecReader.of(LabSettings.class);
 
     static LabSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     Optional<BigDecimal> cpus() {
@@ -108,7 +108,7 @@ record LabSettings(
     static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>();
         // Without the schema's default, because the system may not be known yet.
-        LabSettings given = WITHOUT_DEFAULTS.read(settings);
+        LabSettings given = WITHOUT_DEFAULTS.readKnownParts(settings);
         if (given.kernel == LabKernel.OWN) {
             if (!given.system.isEmpty() && !given.system.equals(TRIXIE)) {
                 problems.add("kernel = \"own\" requires Debian trixie, which packages that kernel. Set system = \""

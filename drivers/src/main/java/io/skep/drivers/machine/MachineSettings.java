@@ -46,7 +46,7 @@ record MachineSettings(Optional<String> plugin, Entries options) {
     }
 
     static MachineSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     /**

@@ -113,7 +113,7 @@ record OpenStackSettings(
     private static final SpecReader<OpenStackSettings> READER = SpecReader.of(OpenStackSettings.class, SCHEMA);
 
     static OpenStackSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     long memoryInMegabytes() {

@@ -105,7 +105,7 @@ public final class ProviderDriver implements Driver {
 
     @Override
     public List<String> problems(Entries settings) {
-        Settings given = Settings.READER.read(settings);
+        Settings given = Settings.READER.readKnownParts(settings);
         List<String> problems = new ArrayList<>(AccessValidator.validate(settings));
         Optional<Address> vm = VmReference.referencedBy(given.resource());
         if (vm.isEmpty()) {
@@ -153,7 +153,7 @@ public final class ProviderDriver implements Driver {
     /** Replaces each reference with the resource's address. An invalid one has been reported, and no plan is made of it. */
     @Override
     public Entries completed(Entries settings, Beside beside) {
-        Settings given = Settings.READER.read(settings);
+        Settings given = Settings.READER.readKnownParts(settings);
         List<String> parts = VmReference.allReferencedBy(given.parts()).stream()
                 .map(Address::toString)
                 .toList();
@@ -172,7 +172,7 @@ public final class ProviderDriver implements Driver {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) {
-        Settings settings = Settings.READER.read(site.settings());
+        Settings settings = Settings.READER.readKnownParts(site.settings());
         // A provider reports no address for a machine that is powered off.
         Optional<Endpoint> endpoint = Optional.of(settings.address().strip())
                 .filter(address -> !address.isEmpty())
@@ -189,7 +189,7 @@ public final class ProviderDriver implements Driver {
     @Override
     public Optional<Found> adopt(Site site, HostTag tag, String id) {
         Optional<Found> found = find(site, tag);
-        if (Settings.READER.read(site.settings()).resource() instanceof Value.Text(String vm)
+        if (Settings.READER.readKnownParts(site.settings()).resource() instanceof Value.Text(String vm)
                 && !id.equals(vm)
                 && found.filter(host -> !host.id().equals(id)).isPresent()) {
             throw new ForeignHost("the ID of such a host is the address of its machine, which is " + vm);

@@ -44,14 +44,14 @@ record QemuSettings(VmSettings vmSettings, Optional<String> bridge, boolean kvm)
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class, SCHEMA);
 
     static QemuSettings of(Entries settings) {
-        Fields fields = READER.read(settings);
+        Fields fields = READER.readKnownParts(settings);
         return new QemuSettings(VmSettings.of(settings), fields.bridge(), fields.kvm());
     }
 
     /** Returns whether both settings have the same values for everything in {@link #RESTART_SETTINGS}. */
     static boolean haveSameRestartSettings(Entries first, Entries second) {
-        Fields before = READER.read(first);
-        Fields after = READER.read(second);
+        Fields before = READER.readKnownParts(first);
+        Fields after = READER.readKnownParts(second);
         return before.cpus().equals(after.cpus())
                 && before.memory().equals(after.memory())
                 && before.kvm() == after.kvm();

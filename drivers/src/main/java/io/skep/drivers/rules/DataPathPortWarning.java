@@ -9,9 +9,9 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
@@ -20,14 +20,14 @@ import java.util.Optional;
 public final class DataPathPortWarning implements PlanCheck {
     private static final long DEFAULT_PORT = 4789;
 
-    private record SwarmPorts(Optional<Long> dataPathPort) {}
+    private record SwarmPorts(MaybeKnown<Long> dataPathPort) {}
 
     private static final SpecReader<SwarmPorts> SWARM = SpecReader.of(SwarmPorts.class);
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
         long port = context.spec(Address.of(Kinds.SWARM, "cluster"))
-                .flatMap(swarm -> SWARM.read(swarm).dataPathPort())
+                .flatMap(swarm -> SWARM.read(swarm).dataPathPort().known())
                 .orElse(DEFAULT_PORT);
         if (port == DEFAULT_PORT) {
             return List.of();

@@ -5,12 +5,12 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ public final class DeclaredJumpHosts implements PlanCheck {
     private record Access(
             @Named("jump") List<Hop> chain, @Named("jump") Hop single) {}
 
-    private record Hop(Optional<String> host) {}
+    private record Hop(MaybeKnown<String> host) {}
 
     private static final SpecReader<Host> HOST = SpecReader.of(Host.class);
 
@@ -37,7 +37,7 @@ public final class DeclaredJumpHosts implements PlanCheck {
             Access access =
                     HOST.read(context.spec(address).orElse(Entries.NONE)).access();
             Stream.concat(access.chain().stream(), Stream.of(access.single()))
-                    .flatMap(hop -> hop.host().stream())
+                    .flatMap(hop -> hop.host().known().stream())
                     .filter(name -> !references.contains(name))
                     .distinct()
                     .forEach(name -> problems.add(Diagnostic.error(

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,9 +20,9 @@ import java.util.stream.Collectors;
 public final class DistinctHosts implements PlanCheck {
     private record Host(Optional<String> name, Hop settings, Access access) {}
 
-    private record Access(@Default("22") long port, List<Hop> jump) {}
+    private record Access(@Default("22") MaybeKnown<Long> port, List<Hop> jump) {}
 
-    private record Hop(Optional<String> host, Optional<String> address) {}
+    private record Hop(MaybeKnown<String> host, MaybeKnown<String> address) {}
 
     private static final SpecReader<Host> HOST = SpecReader.of(Host.class);
 
@@ -60,11 +61,16 @@ public final class DistinctHosts implements PlanCheck {
      */
     static Optional<String> location(Entries spec) {
         Host host = HOST.read(spec);
+        if (host.access().port().isUnknown()) {
+            return Optional.empty();
+        }
         String route = host.access().jump().stream()
-                .map(hop -> " through " + hop.host().or(hop::address).orElse("a jump host"))
+                .map(hop -> " through "
+                        + hop.host().known().or(hop.address()::known).orElse("a jump host"))
                 .collect(Collectors.joining());
         return host.settings()
                 .address()
-                .map(address -> address + ":" + host.access().port() + route);
+                .known()
+                .map(address -> address + ":" + host.access().port().get() + route);
     }
 }

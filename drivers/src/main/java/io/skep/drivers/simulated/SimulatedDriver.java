@@ -80,7 +80,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
-        Settings given = READER.read(settings);
+        Settings given = READER.readKnownParts(settings);
         Optional.of(given.image())
                 .filter(image -> !IMAGES.contains(image))
                 .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: "
@@ -132,7 +132,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
         // start sharing one.
         boolean keyless = existing.isPresent()
                 && SimulatedMachines.requireOpen(site.dataDirectory()).needsNoKey(tag);
-        Settings settings = READER.read(site.settings());
+        Settings settings = READER.readKnownParts(site.settings());
         return toFound(
                 site,
                 SimulatedMachines.requireOpen(site.dataDirectory())

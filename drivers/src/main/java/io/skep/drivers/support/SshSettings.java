@@ -39,7 +39,7 @@ public record SshSettings(
     private static final SpecReader<SshSettings> READER = SpecReader.of(SshSettings.class);
 
     public static SshSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     public int portOrDefault() {

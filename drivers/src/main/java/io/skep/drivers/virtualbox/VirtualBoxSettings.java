@@ -57,13 +57,13 @@ record VirtualBoxSettings(VmSettings vmSettings, Optional<String> adapter, Sorte
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class, SCHEMA);
 
     static VirtualBoxSettings of(Entries settings) {
-        Fields fields = READER.read(settings);
+        Fields fields = READER.readKnownParts(settings);
         return new VirtualBoxSettings(VmSettings.of(settings), fields.adapter(), fields.folders());
     }
 
     static List<String> validate(Entries settings) {
         List<String> problems = new ArrayList<>(VmSettings.validate(settings));
-        Fields fields = READER.read(settings);
+        Fields fields = READER.readKnownParts(settings);
         fields.folders().keySet().stream()
                 .filter(mountPoint -> !mountPoint.matches("/[A-Za-z0-9._/-]+"))
                 .forEach(mountPoint -> problems.add("folders: \"" + mountPoint
@@ -83,7 +83,7 @@ record VirtualBoxSettings(VmSettings vmSettings, Optional<String> adapter, Sorte
     }
 
     static boolean isHostOnly(Entries settings) {
-        return READER.read(settings).hostOnly();
+        return READER.readKnownParts(settings).hostOnly();
     }
 
     /** Returns the name of the VirtualBox shared folder for a mount point in the host. */

@@ -83,7 +83,7 @@ public record VmSettings(
 
     /** Parses settings that have passed validation. */
     public static VmSettings of(Entries settings) {
-        Fields fields = READER.read(settings);
+        Fields fields = READER.readKnownParts(settings);
         return new VmSettings(
                 fields.image()
                         .map(source -> new CloudImage(source, fields.checksum()))
@@ -98,7 +98,7 @@ public record VmSettings(
 
     /** Checks settings that already match the schema and returns each problem in complete sentences. */
     public static List<String> validate(Entries settings) {
-        Fields fields = READER.read(settings);
+        Fields fields = READER.readKnownParts(settings);
         List<String> problems = new ArrayList<>();
         if (fields.checksum().isPresent() && fields.image().isEmpty()) {
             problems.add("checksum requires image. The default image is verified against Debian's own checksum list.");
@@ -147,7 +147,7 @@ public record VmSettings(
      * the machine.
      */
     public static Entries storableSettings(Entries settings) {
-        boolean imageMayBeSecret = READER.read(settings)
+        boolean imageMayBeSecret = READER.readKnownParts(settings)
                 .image()
                 .filter(text -> text.matches(".*[?@].*"))
                 .isPresent();

@@ -2,6 +2,7 @@ package io.skep.plans.expiry;
 
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
@@ -22,7 +23,7 @@ public record Expiry(Instant startedAt, Duration lifetime) {
 
     static final String STARTED_AT = "started_at";
 
-    private record Spec(Optional<Duration> expiresAfter) {
+    private record Spec(MaybeKnown<Duration> expiresAfter) {
         static final SpecReader<Spec> READER = SpecReader.of(Spec.class, ExpiryType.SCHEMA);
     }
 
@@ -38,6 +39,7 @@ public record Expiry(Instant startedAt, Duration lifetime) {
                 .flatMap(start -> Spec.READER
                         .read(spec)
                         .expiresAfter()
+                        .known()
                         .map(lifetime -> new Expiry(Instant.parse(start), lifetime)));
     }
 

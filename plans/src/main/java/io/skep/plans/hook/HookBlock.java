@@ -12,6 +12,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,7 +81,7 @@ public final class HookBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown(ON, HOSTS, RUN_ON);
+
         validateCommand(block);
         Entries body = block.body();
         for (String attribute : List.of(ON, HOSTS, RUN_ON)) {
@@ -95,11 +96,11 @@ public final class HookBlock implements BlockType {
                         block,
                         HOSTS,
                         "\"" + text + "\" is not the address of a host or a module. Write it as in \"host.worker\"."));
-        spec.declaredEnvironment().entries().keySet().stream()
+        spec.declaredEnvironment().known().entries().keySet().stream()
                 .filter(name -> !VARIABLE_NAME.matcher(name).matches())
                 .forEach(name -> report(
                         block, ENVIRONMENT, "\"" + name + "\" is not a valid name for an environment variable."));
-        if (spec.timeout().isZero()) {
+        if (spec.timeout().is(Duration.ZERO)) {
             report(block, TIMEOUT, "\"timeout\" must be greater than zero.");
         }
         return List.of(new Resource(

@@ -2,6 +2,8 @@ package io.skep.plans.hook;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
@@ -11,23 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The settings of a hook. A list omits the items that are unknown until apply.
- *
- * <p>The {@code declared} components hold a field as it is, to tell an unset one from an unknown one.
- */
+/** The settings of a hook. A {@code declared} component holds a field as it is. */
 record HookSpec(
         List<String> on,
-        List<String> local,
-        List<String> remote,
+        PartlyKnown<List<String>> local,
+        PartlyKnown<List<String>> remote,
         Optional<String> runOn,
         List<String> hosts,
-        Map<String, String> environment,
-        Duration timeout,
+        PartlyKnown<Map<String, String>> environment,
+        MaybeKnown<Duration> timeout,
         @Named(HookBlock.LOCAL) Value declaredLocal,
         @Named(HookBlock.HOSTS) Value declaredHosts,
-        @Named(HookBlock.ENVIRONMENT) Entries declaredEnvironment,
-        @Named(HookBlock.TIMEOUT) String timeoutText) {
+        @Named(HookBlock.ENVIRONMENT) PartlyKnown<Entries> declaredEnvironment,
+        @Named(HookBlock.TIMEOUT) MaybeKnown<String> timeoutText) {
     private static final SpecReader<HookSpec> READER = SpecReader.of(HookSpec.class, HookBlock.SCHEMA);
 
     static HookSpec of(Entries spec) {

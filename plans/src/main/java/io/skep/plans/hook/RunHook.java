@@ -103,7 +103,8 @@ public record RunHook(Address address, Address hook, String event, String reason
             synchronized (lastLines) {
                 throw new UserError(hook
                         + (exitCode == EXIT_TIMED_OUT
-                                ? " did not finish within " + resolved.timeoutText()
+                                ? " did not finish within "
+                                        + resolved.timeoutText().get()
                                 : " exited with status " + exitCode)
                         + " for " + address.label() + ". Fix or remove the hook."
                         + lastLines.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
@@ -114,12 +115,12 @@ public record RunHook(Address address, Address hook, String event, String reason
 
     private int runLocally(ApplyContext context, HookSpec resolved, Consumer<String> output)
             throws IOException, InterruptedException {
-        byte[] script = script(environment(context, resolved), resolved.local());
+        byte[] script = script(environment(context, resolved), resolved.local().require());
         return new LocalProcess(
                         List.of("sh", "-s"),
                         Optional.of(context.directory()),
                         Optional.of(script),
-                        TimeLimits.exactly(resolved.timeout()),
+                        TimeLimits.exactly(resolved.timeout().get()),
                         output,
                         output)
                 .run()
@@ -129,7 +130,7 @@ public record RunHook(Address address, Address hook, String event, String reason
     private int runRemotely(ApplyContext context, HookSpec resolved, Consumer<String> output)
             throws RemoteException, InterruptedException {
         Address host = resolved.runOnHost().orElse(address.host());
-        Duration timeout = resolved.timeout();
+        Duration timeout = resolved.timeout().get();
         // The host enforces the limit, so that the command also ends if skep is killed.
         Command shell = Command.mutating(
                         "timeout",
@@ -139,7 +140,8 @@ public record RunHook(Address address, Address hook, String event, String reason
                         "sh",
                         "-s",
                         MARKER)
-                .withInput(script(environment(context, resolved), resolved.remote()))
+                .withInput(
+                        script(environment(context, resolved), resolved.remote().require()))
                 .withTimeout(timeout.plusSeconds(30));
         return context.connect(host).run(shell, output, output);
     }
@@ -156,7 +158,7 @@ public record RunHook(Address address, Address hook, String event, String reason
         variables.put("SKEP_HOST_PRIVATE_ADDRESS", host.privateAddress().orElse(""));
         variables.put("SKEP_NODE_ID", node.nodeId());
         variables.put("SKEP_NODE_ROLE", node.role());
-        variables.putAll(resolved.environment());
+        variables.putAll(resolved.environment().require());
         return variables;
     }
 

@@ -3,6 +3,7 @@ package io.skep.plans.provider;
 import io.skep.plans.provider.protocol.ProviderSchema;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -12,6 +13,8 @@ import java.util.Map;
 public record ProviderSpec(String source, String version, Entries settings) {
     /** The key of a resource's spec that names its provider configuration. Terraform reserves it, so no attribute has it. */
     static final String PROVIDER = "provider";
+
+    private static final SpecReader<ProviderSpec> READER = SpecReader.of(ProviderSpec.class);
 
     /** Returns the provider configuration that a resource's spec names. */
     public static Address providerOf(Entries resource) {
@@ -29,10 +32,7 @@ public record ProviderSpec(String source, String version, Entries settings) {
     }
 
     public static ProviderSpec of(Entries spec) {
-        return new ProviderSpec(
-                Values.textOf(spec, "source").orElseThrow(),
-                Values.textOf(spec, "version").orElseThrow(),
-                Values.entriesOf(spec, "settings"));
+        return READER.read(spec);
     }
 
     public Entries toEntries() {

@@ -4,6 +4,8 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
@@ -28,9 +30,9 @@ import java.util.regex.Pattern;
 public record BackupSpec(
         String host,
         String volume,
-        String repository,
-        String password,
-        SortedMap<String, String> environment,
+        MaybeKnown<String> repository,
+        MaybeKnown<String> password,
+        PartlyKnown<SortedMap<String, String>> environment,
         String schedule,
         String timeZone,
         SortedMap<String, Long> keep,
@@ -114,8 +116,8 @@ public record BackupSpec(
         BackupSpec spec = of(block);
         SortedMap<String, String> problems = new TreeMap<>();
         for (String field : List.of("schedule", "time_zone", "keep", "command", "service", "stop", "drill")) {
-            if (OpaqueValues.containsSecret(block.get(field)) || OpaqueValues.containsUnknown(block.get(field))) {
-                return new TreeMap<>(Map.of(field, field + " cannot be sensitive or unknown until apply."));
+            if (OpaqueValues.containsSecret(block.get(field))) {
+                return new TreeMap<>(Map.of(field, field + " cannot be sensitive."));
             }
         }
         Cron.problem(spec.schedule, spec.timeZone).ifPresent(problem -> problems.put("schedule", problem + "."));
@@ -138,7 +140,7 @@ public record BackupSpec(
         });
         if (block.get("password") instanceof Value.Text) {
             problems.put("password", inClear("password"));
-        } else if (spec.password.isEmpty() && block.get("password") instanceof Value.Secret) {
+        } else if (spec.password.is("") && block.get("password") instanceof Value.Secret) {
             problems.put("password", "password is empty.");
         }
         if (block.get("repository") instanceof Value.Text(String url) && url.matches("(?s).*://[^/]*:[^/]*@.*")) {
@@ -148,7 +150,7 @@ public record BackupSpec(
                     "repository",
                     "repository is an absolute path on the host, or starts with a backend such as \"s3:\".");
         }
-        spec.environment.forEach((name, _) -> {
+        spec.environment.known().forEach((name, _) -> {
             if (!name.matches("[A-Z_][A-Z0-9_]*")) {
                 problems.put(
                         "environment", "The names in environment consist of capital letters, digits and underscores.");
@@ -180,9 +182,14 @@ public record BackupSpec(
 
     /** Returns shell code that exports what restic needs, and the topology's name as {@code SKEP_TOPOLOGY}. */
     public String exports(String topology) {
-        SortedMap<String, String> variables = new TreeMap<>(environment);
-        variables.putAll(
-                Map.of("RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD", password, "SKEP_TOPOLOGY", topology));
+        SortedMap<String, String> variables = new TreeMap<>(environment.known());
+        variables.putAll(Map.of(
+                "RESTIC_REPOSITORY",
+                repository.known().orElse(""),
+                "RESTIC_PASSWORD",
+                password.known().orElse(""),
+                "SKEP_TOPOLOGY",
+                topology));
         StringBuilder code = new StringBuilder();
         variables.forEach((name, value) -> code.append("export " + name + "=" + Command.singleQuote(value) + "\n"));
         return code.toString();

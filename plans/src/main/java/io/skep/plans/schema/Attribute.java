@@ -21,7 +21,29 @@ public record Attribute(
         Value defaultValue,
         boolean replaces,
         Optional<String> since,
-        String description) {
+        String description,
+        Need need) {
+
+    /** When skep must know an attribute's value. */
+    public enum Need {
+        AT_APPLY,
+        /** A plan is more exact with it. Releases have applied it correctly while unknown, so that only gets a warning. */
+        PREFERABLY_TO_PLAN,
+        /** It decides which resources or steps there are, so a plan is refused while it waits for a provider's value. */
+        TO_PLAN
+    }
+
+    /** Creates an attribute that may be unknown until apply. */
+    public Attribute(
+            String name,
+            Type type,
+            boolean required,
+            Value defaultValue,
+            boolean replaces,
+            Optional<String> since,
+            String description) {
+        this(name, type, required, defaultValue, replaces, since, description, Need.AT_APPLY);
+    }
 
     /** Creates a required attribute. */
     public static Attribute required(String name, Type type, String description) {
@@ -40,12 +62,22 @@ public record Attribute(
 
     /** Returns a copy that forces replacement of the resource when its value changes. */
     public Attribute replacing() {
-        return new Attribute(name, type, required, defaultValue, true, since, description);
+        return new Attribute(name, type, required, defaultValue, true, since, description, need);
     }
 
     /** Returns a copy that requires at least the given version of the target system. */
     public Attribute since(String version) {
-        return new Attribute(name, type, required, defaultValue, replaces, Optional.of(version), description);
+        return new Attribute(name, type, required, defaultValue, replaces, Optional.of(version), description, need);
+    }
+
+    /** Returns a copy whose value a plan must know. */
+    public Attribute neededToPlan() {
+        return needed(Need.TO_PLAN);
+    }
+
+    /** Returns a copy whose value is needed at the given time. */
+    public Attribute needed(Need when) {
+        return new Attribute(name, type, required, defaultValue, replaces, since, description, when);
     }
 
     /** The former name of {@link #defaultValue}. */

@@ -38,6 +38,12 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
         return new Schema(all, blocks, aliases);
     }
 
+    /** Returns a copy in which the values of all attributes are needed at the given time. */
+    public Schema needed(Attribute.Need when) {
+        return new Schema(
+                attributes.stream().map(attribute -> attribute.needed(when)).toList(), blocks, aliases);
+    }
+
     /** Returns a copy with an additional nested block. */
     public Schema withBlock(String name, boolean required, boolean repeated, Schema blockSchema) {
         return withNested(new Nested(name, required, repeated, Labels.NONE, blockSchema));

@@ -1,5 +1,6 @@
 package io.skep.plans.schema;
 
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -26,9 +27,12 @@ import java.util.function.Function;
  * Reads a spec, or a resource's outputs, into a record. The component {@code dataRoot} holds the field {@code data_root}.
  *
  * <p>A component is a {@code String}, {@code boolean}, {@code int}, {@code long}, {@code Duration}, enum or record, or an
- * {@code Optional}, {@code List} or {@code Map} of these. Reading never fails. A field that is unset, unknown until apply or of
- * another type has the schema's default, or else the component's {@link Default}, or else is empty, false, zero or the enum's
- * first constant. A {@link Value} or {@link Entries} component holds the field as it is, to tell those cases apart.
+ * {@code Optional}, {@code List} or {@code Map} of these. A field that is unset or of another type has the schema's default, or
+ * else the component's {@link Default}, or else is empty, false, zero or the enum's first constant.
+ *
+ * <p>A component's type says whether the field may be unknown. {@link MaybeKnown}, {@link PartlyKnown} and {@link Value} allow
+ * that, and {@link Entries} allows it of its values. For any other, reading throws an {@link UnknownFieldException}. A secret
+ * that is read from a state is unknown too.
  *
  * <p>A secret yields its content, so a record must be neither stored nor printed.
  */
@@ -48,11 +52,49 @@ public final class SpecReader<T extends Record> {
         String value();
     }
 
-    /** Converts a value to one Java type, if it can. */
-    private record Conversion(Function<Value, Optional<?>> convert, Object empty) {
-        Object or(Value value, Object otherwise) {
-            Optional<?> converted = convert.apply(value);
+    /** Converts a value to one Java type, if it can. It notes what it leaves out for being unknown. */
+    @FunctionalInterface
+    private interface Converter {
+        Optional<?> convert(Value value, Reading reading);
+    }
+
+    /** The field that is being read, and the unknown values that no component has allowed. */
+    private record Reading(String field, List<UnknownField> unknown, boolean isStrict) {
+        Reading(String field) {
+            this(field, new ArrayList<>(), true);
+        }
+    }
+
+    private record Conversion(Converter converter, Object empty) {
+        /** Returns a conversion that has no result for an unknown value. */
+        static Conversion ofKnown(Converter converter, Object empty) {
+            return new Conversion(
+                    (value, reading) -> {
+                        if (!OpaqueValues.isUnknown(Values.revealed(value))) {
+                            return converter.convert(value, reading);
+                        } else if (reading.isStrict()) {
+                            reading.unknown().add(new UnknownField(reading.field(), value));
+                        }
+                        return Optional.empty();
+                    },
+                    empty);
+        }
+
+        static Conversion ofScalar(Function<Value, Optional<?>> convert, Object empty) {
+            return ofKnown((value, _) -> convert.apply(value), empty);
+        }
+
+        Object or(Value value, Reading reading, Object otherwise) {
+            Optional<?> converted = converter.convert(value, reading);
             return converted.isPresent() ? converted.get() : otherwise;
+        }
+
+        /** Converts an element of a list or map, which is left out if a part of it is unknown. */
+        Optional<?> whole(Value value, Reading reading) {
+            int before = reading.unknown().size();
+            return converter
+                    .convert(value, reading)
+                    .filter(_ -> reading.unknown().size() == before);
         }
     }
 
@@ -85,12 +127,39 @@ public final class SpecReader<T extends Record> {
         return new SpecReader<>(type, Optional.empty());
     }
 
+    /**
+     * Returns the record of these values.
+     *
+     * @throws UnknownFieldException if a field is unknown and its component does not allow that
+     */
     public T read(Entries values) {
+        Reading reading = new Reading("");
+        Object[] arguments = arguments(values, reading);
+        if (!reading.unknown().isEmpty()) {
+            throw new UnknownFieldException(reading.unknown());
+        }
+        return construct(arguments);
+    }
+
+    /**
+     * Reads the values as if their unknown parts were not there. It is only for a record that apply reads again, with all values,
+     * and from which a plan takes no more than checks and descriptions. {@code KnownPartsTest} lists those.
+     */
+    public T readKnownParts(Entries values) {
+        return construct(arguments(values, new Reading("", List.of(), false)));
+    }
+
+    private Object[] arguments(Entries values, Reading outer) {
         Object[] arguments = new Object[components.size()];
         for (int index = 0; index < arguments.length; index++) {
             Component component = components.get(index);
-            arguments[index] = component.conversion().or(values.get(component.field()), component.otherwise());
+            Reading reading = new Reading(component.field(), outer.unknown(), outer.isStrict());
+            arguments[index] = component.conversion().or(values.get(component.field()), reading, component.otherwise());
         }
+        return arguments;
+    }
+
+    private T construct(Object[] arguments) {
         try {
             return constructor.newInstance(arguments);
         } catch (InvocationTargetException e) {
@@ -110,13 +179,17 @@ public final class SpecReader<T extends Record> {
         }
         Conversion conversion = conversion(component.getGenericType(), block.map(Nested::schema));
         Default fallback = component.getAnnotation(Default.class);
+        Reading reading = new Reading(field);
         Object otherwise = fallback == null
                 ? conversion.empty()
-                : conversion.convert().apply(Values.text(fallback.value())).orElseThrow();
+                : conversion
+                        .converter()
+                        .convert(Values.text(fallback.value()), reading)
+                        .orElseThrow();
         return new Component(
                 field,
                 conversion,
-                conversion.or(attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), otherwise));
+                conversion.or(attribute.map(Attribute::defaultValue).orElse(Value.NOTHING), reading, otherwise));
     }
 
     private static String snakeCase(String name) {
@@ -135,12 +208,15 @@ public final class SpecReader<T extends Record> {
         }
         Class<?> plain = (Class<?>) type;
         if (plain == Value.class) {
-            return new Conversion(value -> Optional.of(value).filter(set -> !set.equals(Value.NOTHING)), Value.NOTHING);
+            return new Conversion(
+                    (value, _) -> Optional.of(value).filter(set -> !set.equals(Value.NOTHING)), Value.NOTHING);
         } else if (plain == Entries.class) {
-            return new Conversion(SpecReader::entries, Entries.NONE);
+            return Conversion.ofScalar(SpecReader::entries, Entries.NONE);
         } else if (plain.isRecord()) {
             SpecReader<?> nested = new SpecReader<>(plain.asSubclass(Record.class), schema);
-            return new Conversion(value -> entries(value).map(nested::read), nested.read(Entries.NONE));
+            return Conversion.ofKnown(
+                    (value, reading) -> entries(value).map(block -> nested.construct(nested.arguments(block, reading))),
+                    nested.read(Entries.NONE));
         }
         return scalar(plain);
     }
@@ -148,39 +224,69 @@ public final class SpecReader<T extends Record> {
     @SuppressWarnings("OptionalMapToOptional") // The outer one says whether the conversion succeeded.
     private static Conversion container(Class<?> type, Conversion element) {
         if (type == Optional.class) {
-            return new Conversion(value -> element.convert().apply(value).map(Optional::of), Optional.empty());
-        } else if (type == List.class) {
-            return new Conversion(value -> items(value).map(items -> list(items, element)), List.of());
-        } else if (type == Map.class || type == SortedMap.class) {
             return new Conversion(
-                    value -> entries(value).map(entries -> map(entries, element)), Collections.emptySortedMap());
+                    (value, reading) ->
+                            element.converter().convert(value, reading).map(Optional::of),
+                    Optional.empty());
+        } else if (type == MaybeKnown.class) {
+            return new Conversion(
+                    (value, reading) -> maybeKnown(value, reading.field(), element), new MaybeKnown.Unset<>());
+        } else if (type == PartlyKnown.class) {
+            return new Conversion(
+                    (value, reading) -> partlyKnown(value, reading.field(), element),
+                    new PartlyKnown<>(element.empty(), List.of()));
+        } else if (type == List.class) {
+            return Conversion.ofKnown(
+                    (value, reading) -> items(value).map(items -> list(items, element, reading)), List.of());
+        } else if (type == Map.class || type == SortedMap.class) {
+            return Conversion.ofKnown(
+                    (value, reading) -> entries(value).map(entries -> map(entries, element, reading)),
+                    Collections.emptySortedMap());
         }
         throw new IllegalArgumentException("a spec cannot hold a " + type);
     }
 
+    private static Optional<?> maybeKnown(Value value, String field, Conversion content) {
+        Reading reading = new Reading(field);
+        Optional<?> converted = content.converter().convert(value, reading);
+        return reading.unknown().isEmpty()
+                ? converted.map(MaybeKnown.Known::new)
+                : Optional.of(new MaybeKnown.Unknown<>(List.copyOf(reading.unknown())));
+    }
+
+    private static Optional<?> partlyKnown(Value value, String field, Conversion collection) {
+        Reading reading = new Reading(field);
+        Optional<?> converted = collection.converter().convert(value, reading);
+        if (converted.isEmpty() && reading.unknown().isEmpty()) {
+            return Optional.empty();
+        }
+        Object known = converted.isPresent() ? converted.get() : collection.empty();
+        return Optional.of(new PartlyKnown<>(known, List.copyOf(reading.unknown())));
+    }
+
     private static Conversion scalar(Class<?> type) {
         if (type == String.class) {
-            return new Conversion(SpecReader::text, "");
+            return Conversion.ofScalar(SpecReader::text, "");
         } else if (type == boolean.class || type == Boolean.class) {
-            return new Conversion(
+            return Conversion.ofScalar(
                     value -> text(value)
                             .filter(List.of("true", "false")::contains)
                             .map(Boolean::valueOf),
                     false);
         } else if (type == long.class || type == Long.class) {
-            return new Conversion(SpecReader::whole, 0L);
+            return Conversion.ofScalar(SpecReader::whole, 0L);
         } else if (type == int.class || type == Integer.class) {
-            return new Conversion(
+            return Conversion.ofScalar(
                     value -> whole(value).map(number -> Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE)), 0);
         } else if (type == Duration.class) {
-            return new Conversion(
+            return Conversion.ofScalar(
                     value -> text(value).flatMap(DurationSyntax::nanoseconds).map(Duration::ofNanos), Duration.ZERO);
         } else if (type.isEnum()) {
             Map<String, Object> constants = new TreeMap<>();
             for (Object constant : type.getEnumConstants()) {
                 constants.put(((Enum<?>) constant).name().toLowerCase(Locale.ROOT), constant);
             }
-            return new Conversion(
+            return Conversion.ofScalar(
                     value -> text(value).map(word -> constants.get(word.replace('-', '_'))),
                     type.getEnumConstants()[0]);
         }
@@ -217,15 +323,15 @@ public final class SpecReader<T extends Record> {
         };
     }
 
-    private static List<Object> list(List<? extends Value> items, Conversion element) {
+    private static List<Object> list(List<? extends Value> items, Conversion element, Reading reading) {
         List<Object> list = new ArrayList<>();
-        items.forEach(item -> element.convert().apply(item).ifPresent(list::add));
+        items.forEach(item -> element.whole(item, reading).ifPresent(list::add));
         return Collections.unmodifiableList(list);
     }
 
-    private static SortedMap<String, Object> map(Entries entries, Conversion element) {
+    private static SortedMap<String, Object> map(Entries entries, Conversion element, Reading reading) {
         SortedMap<String, Object> map = new TreeMap<>();
-        entries.entries().forEach((key, value) -> element.convert().apply(value).ifPresent(item -> map.put(key, item)));
+        entries.entries().forEach((key, value) -> element.whole(value, reading).ifPresent(item -> map.put(key, item)));
         return Collections.unmodifiableSortedMap(map);
     }
 }

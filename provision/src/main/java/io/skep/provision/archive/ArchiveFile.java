@@ -23,7 +23,7 @@ record ArchiveFile(Path file, Path marker) {
     private static final String BUILD_FINISHED = "made";
 
     static ArchiveFile of(ReadContext context, Address address, Entries spec) {
-        String path = ArchiveSpec.of(spec).file().orElseThrow();
+        String path = ArchiveSpec.of(spec).file().known().orElseThrow();
         return new ArchiveFile(
                 context.directory().resolve(path),
                 context.dataDirectory()

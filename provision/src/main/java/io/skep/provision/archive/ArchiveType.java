@@ -57,7 +57,7 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
 
     @Override
     public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
-        ArchiveSpec.of(spec).file().ifPresent(emptyArchive);
+        ArchiveSpec.of(spec).file().known().ifPresent(emptyArchive);
         return spec.with("build", Value.NOTHING);
     }
 

@@ -40,7 +40,7 @@ record BuildArchive(
         if (archive.isComplete() && !(rebuild && archive.isManaged())) {
             return Entries.NONE;
         }
-        List<String> args = ArchiveSpec.of(resolvedSpec).build();
+        List<String> args = ArchiveSpec.of(resolvedSpec).build().require();
         if (args.isEmpty()) {
             throw new UserError(address + ": " + archive.file()
                     + " does not exist. Create the file, or set \"build\" to a command that creates it.");

@@ -33,7 +33,7 @@ public final class BundledImagesRule implements PlanCheck {
         Set<String> bundled = new TreeSet<>();
         for (Address engine : engines) {
             EngineSpec spec = EngineSpec.of(planContext.spec(engine).orElse(Entries.NONE));
-            List<String> preloaded = spec.preload();
+            List<String> preloaded = spec.preload().known();
             boolean imagesKnown =
                     !preloaded.isEmpty() || spec.bundled().sha256().isPresent();
             if (!imagesKnown

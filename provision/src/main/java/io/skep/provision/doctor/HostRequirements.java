@@ -44,9 +44,9 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
                 .map(this::node)
                 .toList();
         boolean hasListenAddress =
-                nodes.stream().anyMatch(node -> node.listenAddr().isPresent());
+                nodes.stream().anyMatch(node -> node.listenAddr().known().isPresent());
         boolean hasDataPathAddress =
-                nodes.stream().anyMatch(node -> node.dataPathAddr().isPresent());
+                nodes.stream().anyMatch(node -> node.dataPathAddr().known().isPresent());
         return ports().stream()
                 .filter(port ->
                         !(hasListenAddress && port.managersOnly()) && !(hasDataPathAddress && isDataPathPort(port)))
@@ -72,12 +72,13 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         SortedMap<Address, TopologyFacts.Network> overlays = overlays();
         List<String> tooLarge = new ArrayList<>();
         overlays.forEach((address, network) -> {
-            if (network.mtu().orElse(DEFAULT_MTU) > mtu) {
+            if (network.mtu().known().orElse(DEFAULT_MTU) > mtu) {
                 tooLarge.add(address.toString());
             }
         });
-        boolean defaultIngress =
-                DEFAULT_MTU > mtu && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress);
+        boolean defaultIngress = DEFAULT_MTU > mtu
+                && overlays.values().stream()
+                        .noneMatch(network -> network.ingress().mayBe(true));
         if (defaultIngress) {
             tooLarge.add("the default ingress network");
         }
@@ -94,9 +95,9 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
     /** Returns the host checks for the topology's address pools and overlay subnets. */
     public HostChecks checks() {
         return HostChecks.of(
-                TopologyFacts.Swarm.in(resources).defaultAddrPool(),
+                TopologyFacts.Swarm.in(resources).defaultAddrPool().known(),
                 overlays().values().stream()
-                        .flatMap(network -> network.subnet().stream())
+                        .flatMap(network -> network.subnet().known().stream())
                         .toList());
     }
 
@@ -110,7 +111,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     /** Returns the configured data root of a host's engine, or an empty string if it is not set. */
     public String dataRoot(Address host) {
-        return engine(host).dataRoot().orElse("");
+        return engine(host).dataRoot().known().orElse("");
     }
 
     EngineSpec engine(Address host) {

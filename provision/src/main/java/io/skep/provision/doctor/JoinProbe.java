@@ -73,7 +73,7 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
         // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
         String defaultAddress =
                 joins ? ProbeEndpoint.internalAddress(context.outputs(host)) : defaultEndpoint.address();
-        String address = hasAdvertiseAddress ? node.advertiseAddr().orElse("") : defaultAddress;
+        String address = hasAdvertiseAddress ? node.advertiseAddr().known().orElse("") : defaultAddress;
         boolean isLocalAddress = defaultEndpoint.localAddresses().isEmpty()
                 || defaultEndpoint.localAddresses().contains(address);
         return isLocalAddress && IPV4.matcher(address).matches()

@@ -54,6 +54,7 @@ record PreflightChecks(
         return requirements
                 .engine(host)
                 .storageDriver()
+                .known()
                 .filter(driver -> !driver.startsWith("overlay"))
                 .isEmpty();
     }

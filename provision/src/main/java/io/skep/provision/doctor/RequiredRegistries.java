@@ -11,6 +11,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.PreloadedImages;
 import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class RequiredRegistries {
 
     /** Constraints may depend on what only the swarm knows, so they are trusted to select the nodes that preload the image. */
     private boolean staysOnPreloadingNodes(Entries service, String image) {
-        return !Values.itemsOf(service, "constraints").isEmpty()
+        return TopologyFacts.Service.of(service).mayBeConstrained()
                 && statusOnNodes.computeIfAbsent(image, preloaded::onAnyNode) != PreloadStatus.NOT_PRELOADED;
     }
 
@@ -124,12 +125,12 @@ public final class RequiredRegistries {
     }
 
     private static boolean usesProxy(EngineSpec engine) {
-        return engine.proxy().https().isPresent()
-                || engine.environment().entries().keySet().stream().anyMatch("HTTPS_PROXY"::equalsIgnoreCase);
+        return engine.proxy().https().known().isPresent()
+                || engine.environment().known().entries().keySet().stream().anyMatch("HTTPS_PROXY"::equalsIgnoreCase);
     }
 
     private static Optional<String> imageOf(Entries spec) {
-        return plainText(spec.get("image"));
+        return TopologyFacts.Service.of(spec).plainImage();
     }
 
     private static Optional<String> plainText(Value value) {

@@ -34,7 +34,7 @@ record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
      */
     static PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
-        Optional<String> file = EngineSpec.of(desired.spec()).bundled().file();
+        Optional<String> file = EngineSpec.of(desired.spec()).bundled().file().known();
         if (file.isEmpty()) {
             return PinnedSpec.NONE;
         }
@@ -62,7 +62,8 @@ record BundleCheck(ReadContext context, EngineSpec pinned, Path file) {
     }
 
     private static boolean isInstalled(EngineSpec pinned, EngineSpec observed) {
-        return observed.bundle().equals(pinned.bundle()) && observed.preload().containsAll(pinned.preload());
+        return observed.bundle().equals(pinned.bundle())
+                && observed.preload().known().containsAll(pinned.preload().known());
     }
 
     private Optional<String> findProblem(Address host) throws InterruptedException {

@@ -60,7 +60,7 @@ public final class EngineBlock implements BlockType {
 
         @Override
         public Resource resource(EvaluatedBlock host, Entries body) {
-            requireKnown(host, name() + ".", body);
+            requireShapes(host, name() + ".", body);
             Resource engine = EngineType.resource(
                     host.address(),
                     body,
@@ -75,17 +75,11 @@ public final class EngineBlock implements BlockType {
         }
     };
 
-    /** Refuses the unknown fields that decide what other fields mean, or which steps there are. */
-    private static void requireKnown(EvaluatedBlock block, String prefix, Entries settings) {
-        block.requireKnown(prefix + PruneSpec.BLOCK);
-        if (Stream.of("repository", "archive", "bundle", "script")
-                .anyMatch(nested -> settings.get(nested) instanceof Entries)) {
-            block.requireKnown(prefix + "source");
-        }
-        // Parts of these may be unknown.
-        Stream.of(EngineSpec.PROFILE, "preload")
+    /** These decide what other fields mean and which steps there are, although parts of them may be unknown. */
+    private static void requireShapes(EvaluatedBlock block, String prefix, Entries settings) {
+        Stream.of(EngineSpec.PROFILE, EngineSpec.PRELOAD)
                 .filter(field -> settings.get(field) instanceof Value.Later)
-                .forEach(field -> block.requireKnown(prefix + field));
+                .forEach(field -> block.checkKnown(prefix + field, Attribute.Need.TO_PLAN));
     }
 
     private static Schema settingsWith(Attribute attribute) {
@@ -116,7 +110,7 @@ public final class EngineBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        requireKnown(block, "", block.body());
+        requireShapes(block, "", block.body());
         EngineSpecReader.validate(block.body())
                 .forEach(problem -> block.diagnostics()
                         .error("Invalid engine settings", block.address() + ": " + problem + ".", block.range()));

@@ -118,8 +118,8 @@ record EngineRefresher(
                 .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
                 .overlaidWith(new LoadedArchives(
                                 context.directory(),
-                                requested.preload(),
-                                stored.preload(),
+                                requested.preload().known(),
+                                stored.preload().known(),
                                 EngineOutputs.of(target.outputs()).loadedArchives())
                         .observe(host, status))
                 .with(
@@ -171,7 +171,11 @@ record EngineRefresher(
         return DaemonSettings.observe(files.daemonJson(), managedAttributes)
                 .overlaidWith(ServiceDropIn.parse(
                         files.environmentFile(),
-                        EngineSpec.of(managedAttributes).environment().entries().keySet()));
+                        EngineSpec.of(managedAttributes)
+                                .environment()
+                                .known()
+                                .entries()
+                                .keySet()));
     }
 
     /**
@@ -193,12 +197,14 @@ record EngineRefresher(
     private Value observedVersion(EngineStatus status) {
         String version = status.daemon().map(EngineStatus.Running::version).orElse(status.binaryVersion());
 
-        Optional<String> matching = Stream.of(requested.version(), stored.version())
+        Optional<String> matching = Stream.of(
+                        requested.version().known(), stored.version().known())
                 .flatMap(Optional::stream)
                 .filter(text -> EngineVersion.matches(text, version))
                 .findFirst();
         return requested
                 .version()
+                .known()
                 .<Value>map(_ -> Values.text(matching.orElse(version)))
                 .orElse(Value.NOTHING);
     }
@@ -208,7 +214,7 @@ record EngineRefresher(
      * than {@code none}. Otherwise an engine from any source is accepted.
      */
     private Value observedSource(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        if (requested.source().isEmpty() || requested.comesFrom(EngineSource.NONE)) {
+        if (requested.source().known().isEmpty() || requested.comesFrom(EngineSource.NONE)) {
             return requestedValue(EngineSource.ATTRIBUTE);
         }
         return Values.text(EngineSources.detectOrigin(host, HostFacts.of(host), requested)

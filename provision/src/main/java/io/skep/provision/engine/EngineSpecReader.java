@@ -79,7 +79,7 @@ public final class EngineSpecReader {
         if (!(values.get(EngineSpec.HARDENING) instanceof Nothing)) {
             problems.add(Hardening.CANNOT_MERGE_ERROR);
         }
-        for (String option : spec.options().entries().keySet()) {
+        for (String option : spec.options().known().entries().keySet()) {
             if (option.equals("hosts")) {
                 problems.add(
                         "\"hosts\" in options conflicts with the engine's service unit. Use tls { listen } instead");
@@ -92,10 +92,10 @@ public final class EngineSpecReader {
         problems.addAll(validateTls(spec));
         PruneSpec.problem(values).ifPresent(problems::add);
         problems.addAll(validateRootless(values, spec));
-        spec.users().stream()
+        spec.users().known().stream()
                 .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))
                 .forEach(name -> problems.add("users contains \"" + name + "\", which is not a valid user name"));
-        Set<String> variables = spec.environment().entries().keySet();
+        Set<String> variables = spec.environment().known().entries().keySet();
         variables.stream()
                 .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
                 .forEach(name ->
@@ -121,6 +121,7 @@ public final class EngineSpecReader {
     private static List<String> validateRootless(Entries values, EngineSpec spec) {
         List<String> problems = new ArrayList<>();
         spec.rootlessUser()
+                .known()
                 .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
                 .ifPresent(name ->
                         problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
@@ -139,15 +140,21 @@ public final class EngineSpecReader {
         return values.get(name) instanceof Entries block && !block.entries().isEmpty();
     }
 
+    /** The source decides what its block means, so it must be known. */
+    private static boolean hasSource(EngineSpec spec, EngineSource source) {
+        return spec.source().require().equals(Optional.of(source));
+    }
+
     private static List<String> validateSource(Entries values, EngineSpec spec) {
         List<String> problems = new ArrayList<>();
         spec.version()
+                .known()
                 .filter(text -> !EngineVersion.isValidConstraint(text))
                 .ifPresent(text ->
                         problems.add("version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")"
                                 + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
         if (hasBlock(values, EngineSource.REPOSITORY)) {
-            if (!spec.comesFrom(EngineSource.DOCKER)) {
+            if (!hasSource(spec, EngineSource.DOCKER)) {
                 problems.add("the repository block applies only to Docker's packages. Set source = \"docker\"");
             }
             problems.addAll(validateRepository(spec.repository()));
@@ -156,13 +163,13 @@ public final class EngineSpecReader {
             if (spec.comesFrom(fileSource)) {
                 problems.addAll(EngineSource.validateFile(
                         fileSource.keyword(), fileSource == EngineSource.ARCHIVE ? spec.archive() : spec.script()));
-            } else if (hasBlock(values, fileSource.keyword())) {
+            } else if (hasBlock(values, fileSource.keyword()) && !hasSource(spec, fileSource)) {
                 problems.add("the " + fileSource.keyword()
                         + " block does not match the engine's source. Set source = \"" + fileSource.keyword() + "\"");
             }
         }
         Entries bundle = spec.bundle();
-        if (spec.source().isEmpty() && !bundle.entries().isEmpty()) {
+        if (!bundle.entries().isEmpty() && spec.source().require().isEmpty()) {
             problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine,"
                     + " or set another source to load only its images");
         } else if ((spec.comesFrom(EngineSource.BUNDLE) || !bundle.entries().isEmpty())
@@ -174,8 +181,8 @@ public final class EngineSpecReader {
 
     private static List<String> validateRepository(EngineSpec.Repository repository) {
         List<String> problems = new ArrayList<>();
-        Optional<String> url = repository.url();
-        Optional<String> fingerprint = repository.fingerprint();
+        Optional<String> url = repository.url().known();
+        Optional<String> fingerprint = repository.fingerprint().known();
         if (url.isPresent() != fingerprint.isPresent()) {
             problems.add("repository.url and repository.fingerprint must be set together."
                     + " The signing key is trusted only if it matches the fingerprint");
@@ -188,8 +195,8 @@ public final class EngineSpecReader {
                 .filter(text -> !text.replace(" ", "").matches("[0-9A-Fa-f]{40}"))
                 .ifPresent(text ->
                         problems.add("repository.fingerprint must be 40 hexadecimal digits, but is \"" + text + "\""));
-        if (!repository.channel().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-            problems.add("repository.channel \"" + repository.channel() + "\" is not a valid channel name");
+        if (!repository.channel().isUnknown() && !repository.channel().get().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
+            problems.add("repository.channel \"" + repository.channel().get() + "\" is not a valid channel name");
         }
         return problems;
     }
@@ -204,15 +211,16 @@ public final class EngineSpecReader {
         }
         spec.listener()
                 .listen()
+                .known()
                 .filter(listen -> ListenAddress.parse(listen).isEmpty())
                 .ifPresent(listen -> problems.add("tls.listen \"" + listen
                         + "\" is not valid. Use an IP address of the host with an optional port, such as"
                         + " \"10.0.0.5:2376\", or \"0.0.0.0\" for all addresses"));
-        spec.listener().sans().stream()
+        spec.listener().sans().known().stream()
                 .filter(name -> !SubjectAltNames.isValid(name))
                 .forEach(name -> problems.add(
                         "tls.sans contains \"" + name + "\", which is neither a host name nor an IP address"));
-        spec.options().entries().keySet().stream()
+        spec.options().known().entries().keySet().stream()
                 .filter(DaemonSettings::isTlsKey)
                 .forEach(option ->
                         problems.add("\"" + option + "\" in options conflicts with the tls block. Remove one of them"));

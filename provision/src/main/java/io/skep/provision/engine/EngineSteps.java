@@ -134,8 +134,7 @@ public final class EngineSteps {
                 && Stream.of(spec, before).anyMatch(values -> values.entries().containsKey(EngineSpec.RESTARTS_FOR))) {
             steps.add(new RestartForSettings(address, address.host(), spec, scope.firstInstall()));
         }
-        if (parts.contains(EnginePart.IMAGES)
-                && !Values.itemsOf(spec, EngineSpec.PRELOAD).isEmpty()) {
+        if (parts.contains(EnginePart.IMAGES) && EngineSpec.of(spec).mayPreload()) {
             steps.add(new PreloadImages(address, spec));
         }
         Entries users = Entries.NONE.with(EngineSpec.USERS, spec.get(EngineSpec.USERS));
@@ -195,7 +194,7 @@ public final class EngineSteps {
             return List.of();
         }
         Step unconfigure = new UnconfigureEngine(address, before);
-        boolean uninstalls = EngineSpec.of(before).onDestroy() == EngineSpec.OnDestroy.UNINSTALL;
+        boolean uninstalls = EngineSpec.of(before).onDestroy().is(EngineSpec.OnDestroy.UNINSTALL);
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
     }
 

@@ -136,7 +136,7 @@ public final class EngineType
      */
     public static void validateSwarmMember(Resource engine, SourceRange range, Diagnostics diagnostics) {
         EngineSpec spec = EngineSpec.of(engine.spec());
-        if (spec.knownOptions().liveRestore()) {
+        if (spec.knownOptions().known().liveRestore().is(true)) {
             Address host = engine.address().host();
             diagnostics.add(Diagnostic.error(
                             "live-restore is incompatible with swarm mode",
@@ -147,7 +147,8 @@ public final class EngineType
         }
 
         if (FirewallBackend.isRefusedInSwarm(
-                key -> option(spec.options(), key), spec.version().orElse(""))) {
+                key -> option(spec.options().known(), key),
+                spec.version().known().orElse(""))) {
             diagnostics.add(Diagnostic.error(
                             "The nftables firewall backend is incompatible with swarm mode",
                             engine.address().host() + " is a swarm node, so its engine cannot use that backend.",
@@ -195,7 +196,7 @@ public final class EngineType
     private static Entries forLab(Entries real, CopyContext copy) {
         boolean isLab = copy.hasDriver(copy.address().host(), "lab");
         EngineSpec engine = EngineSpec.of(real);
-        Entries spec = copy.withLocalLogs(real, engine.logDriver(), "log_driver", "log_opts");
+        Entries spec = copy.withLocalLogs(real, engine.logDriver().known(), "log_driver", "log_opts");
         spec = copy.removeWithin(spec, "tls", "Engines listen on the copy's own addresses.", "listen");
         spec = copy.remove(spec, "Engines use no proxy and no environment variables.", "proxy", "environment");
         if (engine.comesFrom(EngineSource.SCRIPT)
@@ -224,7 +225,7 @@ public final class EngineType
     @Override
     public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
         EngineSpec engine = EngineSpec.of(spec);
-        engine.preload().forEach(emptyArchive);
+        engine.preload().known().forEach(emptyArchive);
         Entries stripped = spec.with("bundle", Value.NOTHING);
         return engine.comesFrom(EngineSource.BUNDLE) ? stripped.with("source", Value.NOTHING) : stripped;
     }
@@ -257,8 +258,9 @@ public final class EngineType
             throws InterruptedException {
         PinnedSpec bundle = BundleCheck.pin(context, desired, target, observed);
         List<Diagnostic> diagnostics = new ArrayList<>(bundle.diagnostics());
-        List<String> archives =
-                EngineSpec.of(desired.spec().overlaidWith(bundle.overrides())).preload();
+        List<String> archives = EngineSpec.of(desired.spec().overlaidWith(bundle.overrides()))
+                .preload()
+                .known();
         diagnostics.addAll(OverriddenTags.read(context.directory(), archives).warnings());
         if (observed instanceof Observed.Absent && target.stored().isEmpty()) {
             OverwrittenSettings.leftoverFileWarning(context, desired).ifPresent(diagnostics::add);
@@ -337,8 +339,8 @@ public final class EngineType
             return List.of();
         }
         return plannedSpec(dependencyChange)
-                .flatMap(archive -> ArchiveSpec.of(archive).file())
-                .filter(EngineSpec.of(desired).preload()::contains)
+                .flatMap(archive -> ArchiveSpec.of(archive).file().known())
+                .filter(EngineSpec.of(desired).preload().known()::contains)
                 .map(file ->
                         new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()

@@ -54,7 +54,7 @@ public record PendingLoads(List<Load> loads) {
         Set<String> unbuilt = changes.stream()
                 .filter(change -> change.address().is(Kinds.ARCHIVE))
                 .flatMap(change -> EngineType.plannedSpec(change).stream())
-                .flatMap(spec -> ArchiveSpec.of(spec).file().stream())
+                .flatMap(spec -> ArchiveSpec.of(spec).file().known().stream())
                 .collect(Collectors.toSet());
         List<Change.Update> engines = new ArrayList<>();
         for (Change change : changes) {
@@ -76,7 +76,7 @@ public record PendingLoads(List<Load> loads) {
             throws InterruptedException {
         try {
             return HostImages.read(context, engine.address())
-                    .loadsOf(EngineSpec.of(engine.after()).preload(), unbuilt);
+                    .loadsOf(EngineSpec.of(engine.after()).preload().known(), unbuilt);
         } catch (RemoteException | IOException _) {
             // The plan starts a stopped engine, and the step that loads the archives reports any other cause.
             return List.of();

@@ -92,7 +92,8 @@ public final class PreloadedImages {
         Set<String> tags = new HashSet<>();
         boolean complete = !OpaqueValues.containsUnknown(known);
         for (String archive : EngineSpec.of(BundledEngine.expand(context.directory(), known, Optional.empty()))
-                .preload()) {
+                .preload()
+                .known()) {
             tags.addAll(LocalFile.partName(archive)
                     .map(image -> Set.of(ImageTag.normalize(image)))
                     .orElseGet(() -> tagsIn(archive)));
@@ -116,7 +117,7 @@ public final class PreloadedImages {
     private boolean needsBuild(String file) {
         return resources(Kinds.ARCHIVE).stream().anyMatch(archive -> {
             Entries spec = resolveKnown.apply(archive.spec());
-            return ArchiveSpec.of(spec).file().filter(file::equals).isPresent()
+            return ArchiveSpec.of(spec).file().known().filter(file::equals).isPresent()
                     && ArchiveType.needsBuild(context, archive.address(), spec);
         });
     }

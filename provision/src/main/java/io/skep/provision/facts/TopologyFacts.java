@@ -3,6 +3,8 @@ package io.skep.provision.facts;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.SpecReader.Named;
@@ -31,12 +33,12 @@ public final class TopologyFacts {
 
     /** A swarm node's spec, or its outputs, which have {@code role} and {@code address}. */
     public record SwarmNode(
-            Optional<String> role,
+            MaybeKnown<String> role,
             Optional<String> address,
-            Optional<String> advertiseAddr,
+            MaybeKnown<String> advertiseAddr,
             @Named("advertise_addr") Value rawAdvertiseAddr,
-            Optional<String> listenAddr,
-            Optional<String> dataPathAddr) {
+            MaybeKnown<String> listenAddr,
+            MaybeKnown<String> dataPathAddr) {
         private static final SpecReader<SwarmNode> READER = SpecReader.of(SwarmNode.class);
 
         public static SwarmNode of(Entries values) {
@@ -44,20 +46,22 @@ public final class TopologyFacts {
         }
 
         public boolean isManager() {
-            return role.equals(Optional.of("manager"));
+            return role.is("manager");
         }
 
         public boolean isWorker() {
-            return role.equals(Optional.of("worker"));
+            return role.is("worker");
         }
     }
 
     /** The swarm's spec. */
-    public record Swarm(int dataPathPort, List<String> defaultAddrPool) {
+    public record Swarm(
+            @Named("data_path_port") MaybeKnown<Integer> givenDataPathPort, PartlyKnown<List<String>> defaultAddrPool) {
         private static final SpecReader<Swarm> READER = SpecReader.of(Swarm.class);
 
-        public Swarm {
-            dataPathPort = dataPathPort > 0 ? dataPathPort : 4789;
+        /** Returns the port to probe and to name, which is Docker's default unless another is known. */
+        public int dataPathPort() {
+            return givenDataPathPort.known().filter(port -> port > 0).orElse(4789);
         }
 
         /** Returns the swarm of a topology, with Docker's defaults if it declares none. */
@@ -69,14 +73,14 @@ public final class TopologyFacts {
 
     /** The spec of a network or a config network. */
     public record Network(
-            @Default("overlay") String driver,
-            Optional<Long> mtu,
-            @Named("mtu") Value rawMtu,
-            boolean ingress,
-            boolean encrypted,
-            Optional<String> subnet,
+            @Default("overlay") MaybeKnown<String> driver,
+            MaybeKnown<Long> mtu,
+
+            MaybeKnown<Boolean> ingress,
+            MaybeKnown<Boolean> encrypted,
+            MaybeKnown<String> subnet,
             Value gateway,
-            Map<String, String> options,
+            PartlyKnown<Map<String, String>> options,
             @Named("pool") List<Pool> pools) {
         private static final SpecReader<Network> READER = SpecReader.of(Network.class);
 
@@ -85,63 +89,81 @@ public final class TopologyFacts {
         }
 
         public boolean isOverlay() {
-            return driver.equals("overlay");
+            return driver.mayBe("overlay");
         }
 
         public boolean hasIpv6Subnet() {
-            return Stream.concat(subnet.stream(), pools.stream().map(Pool::subnet))
+            return Stream.concat(
+                            subnet.known().stream(), pools.stream().flatMap(pool -> pool.subnet().known().stream()))
                     .anyMatch(text -> text.contains(":"));
         }
 
         /** Returns whether it is a macvlan or layer 2 ipvlan network, and has a subnet that names no gateway. */
         public boolean lacksExternalGateway() {
-            return options.containsKey("parent")
-                    && !options.getOrDefault("ipvlan_mode", "").startsWith("l3")
+            return options.known().containsKey("parent")
+                    && !options.known().getOrDefault("ipvlan_mode", "").startsWith("l3")
                     && Stream.concat(
-                                    subnet.stream().map(_ -> gateway),
+                                    subnet.known().stream().map(_ -> gateway),
                                     pools.stream().map(Pool::gateway))
                             .anyMatch(Value.NOTHING::equals);
         }
     }
 
     /** A network's {@code pool} block. */
-    public record Pool(String subnet, Value gateway) {}
+    public record Pool(MaybeKnown<String> subnet, Value gateway) {}
 
     /** The {@code log} block of a service or the swarm. */
-    public record Log(Entries options) {
-        private static final SpecReader<Log> READER = SpecReader.of(Log.class);
+    public record Log(PartlyKnown<Entries> options) {
+        private static final SpecReader<Owner> READER = SpecReader.of(Owner.class);
+
+        private record Owner(Log log) {}
 
         public static Log in(Entries spec) {
-            return READER.read(spec.get("log") instanceof Entries log ? log : Entries.NONE);
+            return READER.read(spec).log();
         }
     }
 
     /** A service's spec. */
     public record Service(
+            Value image,
+            PartlyKnown<List<String>> constraints,
             @Named("mount") List<Mount> mounts,
             @Named("port") List<Port> ports,
-            Entries sysctls) {
+            PartlyKnown<Entries> sysctls) {
         private static final SpecReader<Service> READER = SpecReader.of(Service.class);
 
-        public record Mount(String source) {}
+        public record Mount(MaybeKnown<String> source) {}
 
-        public record Port(String mode) {}
+        /** The port and protocol are {@link Value}s so that a message can leave out a sensitive one. */
+        public record Port(MaybeKnown<String> mode, Value published, Value protocol) {}
 
         public static Service of(Entries spec) {
             return READER.read(spec);
         }
 
+        /** Returns the image, unless it is sensitive or unknown until apply. */
+        public Optional<String> plainImage() {
+            return image instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
+        }
+
+        /** Returns whether it has constraints, or may turn out to. */
+        public boolean mayBeConstrained() {
+            return !constraints.known().isEmpty() || !constraints.isComplete();
+        }
+
         /** Returns whether it mounts the engine's socket, or the directory that holds it. */
         public boolean mountsEngineSocket() {
-            return mounts.stream().anyMatch(mount -> mount.source().matches("(/var)?/run(/|/docker\\.sock)?"));
+            return mounts.stream()
+                    .anyMatch(mount -> mount.source().known().orElse("").matches("(/var)?/run(/|/docker\\.sock)?"));
         }
 
         public boolean setsInterfaceSysctl() {
-            return sysctls.entries().keySet().stream().anyMatch(key -> key.matches("net\\.\\w+\\.\\w+\\.eth\\d+\\..+"));
+            return sysctls.known().entries().keySet().stream()
+                    .anyMatch(key -> key.matches("net\\.\\w+\\.\\w+\\.eth\\d+\\..+"));
         }
 
         public boolean usesRoutingMesh() {
-            return ports.stream().anyMatch(port -> !port.mode().equals("host"));
+            return ports.stream().anyMatch(port -> !port.mode().is("host"));
         }
     }
 }

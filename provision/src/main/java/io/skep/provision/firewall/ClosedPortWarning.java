@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,14 +19,14 @@ public final class ClosedPortWarning implements PlanCheck {
         List<FirewallSpec> firewalls = context.desiredAddresses(FirewallType.KIND).stream()
                 .flatMap(firewall -> context.spec(firewall).stream())
                 .map(FirewallSpec::of)
-                .filter(spec -> !spec.swarmPorts().isEmpty())
+                .filter(spec -> !spec.swarmPorts().known().isEmpty())
                 .toList();
         if (firewalls.isEmpty()) {
             return List.of();
         }
         List<FirewallPort> open = firewalls.stream()
                 .flatMap(spec -> spec.allow().stream())
-                .flatMap(allow -> FirewallPort.listOf(allow.ports()).stream())
+                .flatMap(allow -> FirewallPort.listOf(allow.ports().known()).stream())
                 .toList();
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
@@ -49,10 +49,9 @@ public final class ClosedPortWarning implements PlanCheck {
     /** Returns the ports that a service publishes, except those that are sensitive, unknown or chosen by the swarm. */
     private static List<FirewallPort> publishedPorts(Entries service) {
         List<FirewallPort> ports = new ArrayList<>();
-        for (Value item : Values.itemsOf(service, "port")) {
-            if (item instanceof Entries port
-                    && port.get("published") instanceof Value.Numeric published
-                    && port.get("protocol") instanceof Value.Text(String protocol)) {
+        for (TopologyFacts.Service.Port port : TopologyFacts.Service.of(service).ports()) {
+            if (port.published() instanceof Value.Numeric published
+                    && port.protocol() instanceof Value.Text(String protocol)) {
                 FirewallPort.parse(published.plain() + "/" + protocol).ifPresent(ports::add);
             }
         }

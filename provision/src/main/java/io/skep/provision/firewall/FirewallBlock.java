@@ -183,6 +183,7 @@ public final class FirewallBlock implements NestedBlockType {
         }
         String port = TopologyFacts.SwarmNode.of(node.spec())
                 .listenAddr()
+                .known()
                 .map(WITH_PORT::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))

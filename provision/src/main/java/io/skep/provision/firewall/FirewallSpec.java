@@ -1,11 +1,12 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The spec of a firewall. Its outputs hold only {@code member}.
@@ -14,18 +15,18 @@ import java.util.Optional;
  * @param member whether the host is in a swarm, so that the firewall must be told about changes of membership
  */
 record FirewallSpec(
-        List<String> sshFrom,
+        PartlyKnown<List<String>> sshFrom,
         @Named(FirewallBlock.SSH_FROM) Value rawSshFrom,
         List<Allow> allow,
-        List<String> swarmPorts,
-        Optional<Long> tlsPort,
+        PartlyKnown<List<String>> swarmPorts,
+        MaybeKnown<Long> tlsPort,
         boolean member) {
     // The block's schema does not list the attributes that skep derives.
     private static final SpecReader<FirewallSpec> READER = SpecReader.of(FirewallSpec.class);
 
     record Allow(
-            List<String> ports,
-            List<String> from,
+            PartlyKnown<List<String>> ports,
+            PartlyKnown<List<String>> from,
             @Named(FirewallBlock.FROM) Value rawFrom) {}
 
     static FirewallSpec of(Entries values) {

@@ -67,8 +67,8 @@ final class Members {
                 .forEach(line -> candidates.add(line.group(2)));
         HostOutputs.of(context.outputs(host)).privateAddress().ifPresent(candidates::add);
         TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(spec);
-        node.advertiseAddr().ifPresent(candidates::add);
-        node.dataPathAddr().ifPresent(candidates::add);
+        node.advertiseAddr().known().ifPresent(candidates::add);
+        node.dataPathAddr().known().ifPresent(candidates::add);
         return literals(candidates);
     }
 

@@ -57,7 +57,7 @@ final class Ruleset {
 
     /** Only an allow block that names a swarm port opens it to others. A range that includes it does not. */
     private static List<String> swarmRules(FirewallSpec spec) {
-        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts());
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts().known());
         List<String> rules = new ArrayList<>(fromMembers("accept"));
         rules.addAll(allowRules(spec, swarmPorts::contains, Ruleset::destination));
         rules.add("drop");
@@ -68,7 +68,7 @@ final class Ruleset {
         List<String> rules =
                 new ArrayList<>(List.of("type filter hook input priority -10; policy drop;", "iifname \"lo\" accept"));
         // These precede the rule for established connections, so that a former member loses those too.
-        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts());
+        List<FirewallPort> swarmPorts = FirewallPort.listOf(spec.swarmPorts().known());
         swarmPorts.forEach(port -> rules.add(destination(port) + " jump swarm"));
         if (!swarmPorts.isEmpty()) {
             rules.addAll(fromMembers("meta l4proto 50 accept")); // ESP carries encrypted overlay networks
@@ -80,11 +80,11 @@ final class Ruleset {
                 "ip6 daddr fe80::/10 udp dport 546 accept", // DHCPv6; a server or relay may answer from any address
                 "jump from_containers"));
         TreeSet<Long> adminPorts = new TreeSet<>(host.sshPorts());
-        spec.tlsPort().ifPresent(port -> {
+        spec.tlsPort().known().ifPresent(port -> {
             adminPorts.add(port);
             rules.addAll(fromMembers("tcp dport " + port + " accept"));
         });
-        for (String source : sources(spec.sshFrom(), spec.rawSshFrom())) {
+        for (String source : sources(spec.sshFrom().known(), spec.rawSshFrom())) {
             adminPorts.forEach(port -> rules.add(source + "tcp dport " + port + " accept"));
         }
         rules.addAll(allowRules(spec, _ -> true, Ruleset::destination));
@@ -116,8 +116,8 @@ final class Ruleset {
             FirewallSpec spec, Predicate<FirewallPort> filter, Function<FirewallPort, String> match) {
         List<String> rules = new ArrayList<>();
         for (FirewallSpec.Allow allow : spec.allow()) {
-            for (String source : sources(allow.from(), allow.rawFrom())) {
-                FirewallPort.listOf(allow.ports()).stream()
+            for (String source : sources(allow.from().known(), allow.rawFrom())) {
+                FirewallPort.listOf(allow.ports().known()).stream()
                         .filter(filter)
                         .forEach(port -> rules.add(source + match.apply(port) + " accept"));
             }

@@ -109,7 +109,8 @@ record ResticSurvey(Map<InstallerFile, Content> archives, Map<Address, Format> f
         BackupSpec backup = BackupSpec.of(values);
         Address own = OnHostType.hostOf(address, values);
         // Such a location means something else on each host.
-        boolean isLocal = backup.repository().matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
+        boolean isLocal =
+                backup.repository().known().orElse("").matches("(?s)(/|local:).*|.*[:/@](localhost|127\\.).*");
         for (Address host : Stream.concat(Stream.of(own), isLocal ? Stream.empty() : withRestic.stream())
                 .filter(withRestic::contains)
                 .distinct()

@@ -37,6 +37,12 @@ final class SelectedHosts {
         static final SpecReader<Labeled> READER = SpecReader.of(Labeled.class);
     }
 
+    /** Returns whether a value depends on {@code self}, so that each host has its own. */
+    static boolean usesSelf(Value value) {
+        return OpaqueValues.origins(List.of(value)).stream()
+                .anyMatch(origin -> origin.resource().equals(ANY_HOST));
+    }
+
     /**
      * A host, with the labels of its engine and its node. The role is empty outside a swarm.
      *

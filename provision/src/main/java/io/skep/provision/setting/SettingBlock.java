@@ -6,6 +6,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.SourceRange;
@@ -82,9 +83,9 @@ public final class SettingBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown("before_engine", "reboot", "absent");
+
         if (SettingControls.mayNameEngineUnit(block.body().get("restart"))) {
-            block.preferKnown("restart");
+            block.checkKnown("restart", Attribute.Need.PREFERABLY_TO_PLAN);
         }
         Entries spec = block.body();
         spec.entries().forEach((field, value) -> {
@@ -92,6 +93,16 @@ public final class SettingBlock implements BlockType {
                 block.diagnostics().add(AttributeConversion.sensitiveNotAllowed(field, range(block, field)));
             }
         });
+        // An error at the field would wait for the plan's values, but no output of a host is a selector.
+        Value hosts = spec.get(SettingControls.HOSTS);
+        if (OpaqueValues.containsUnknown(hosts)
+                && OpaqueValues.origins(List.of(hosts)).stream().noneMatch(Value.Origin::isFromProvider)) {
+            block.diagnostics()
+                    .error(
+                            "Invalid " + name(),
+                            "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.",
+                            block.range());
+        }
         if (block.diagnostics().hasErrors()) {
             return List.of(resource(block, spec));
         }
@@ -100,17 +111,12 @@ public final class SettingBlock implements BlockType {
         }
         spec = kind.normalize(spec);
         SettingControls fields = SettingControls.of(spec);
+        if (!SelectedHosts.usesSelf(spec.get("reboot"))) {
+            // The hosts' engines carry out the reboot, and learn of it before anything is planned.
+            fields.reboot().require();
+        }
         SettingProblems found = kind.problems(block.address(), spec);
         SortedMap<String, String> problems = found.errors();
-        if (OpaqueValues.containsUnknown(spec.get(SettingControls.HOSTS))) {
-            // An error at the field waits for the plan's values, but no output of a host is a selector.
-            problems.put(
-                    OpaqueValues.origins(List.of(spec.get(SettingControls.HOSTS))).stream()
-                                    .anyMatch(Value.Origin::isFromProvider)
-                            ? SettingControls.HOSTS
-                            : "",
-                    "\"hosts\" must be known before apply. Refer to a host itself, as in [host.web], not to its name or address.");
-        }
         fields.hosts().orElse(List.of()).stream()
                 .filter(selector -> !SelectedHosts.isSelector(selector))
                 .forEach(

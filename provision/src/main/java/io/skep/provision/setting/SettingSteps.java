@@ -120,8 +120,8 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         Address host = OnHostType.hostOf(address, spec);
         SettingControls controls = SettingControls.of(spec);
         boolean hasEngine = context.desiredAddresses(Kinds.ENGINE).contains(host.engine());
-        boolean reboots =
-                controls.reboot() && context.desiredAddresses(Kinds.HOST).contains(host);
+        boolean reboots = controls.reboot().require().orElse(false)
+                && context.desiredAddresses(Kinds.HOST).contains(host);
         List<String> markers = reboots
                 ? List.of(RestartForSettings.REBOOT)
                 : controls.restartsEngine() && hasEngine ? List.of(RestartForSettings.RESTART) : List.of();

@@ -37,7 +37,8 @@ public final class SettingsOrder implements OrderRule {
     private record Placed(Node node, ChangeSetting step, SettingKind kind, SettingControls spec) {
 
         boolean precedesEngine() {
-            return spec.interruptsEngine() || spec.beforeEngine().orElse(!kind.has(Trait.AFTER_ENGINE) && !isRestic());
+            return spec.interruptsEngine()
+                    || spec.beforeEngine().known().orElse(!kind.has(Trait.AFTER_ENGINE) && !isRestic());
         }
 
         /** Only backups need restic, so a system that lacks it must still get its engine and join the swarm. */
@@ -47,7 +48,7 @@ public final class SettingsOrder implements OrderRule {
 
         /** Returns whether the place beside the engine matters, and is not only the default. */
         boolean insists() {
-            return spec.beforeEngine().isPresent() || step.address().is(Kinds.MOUNT) || spec.interruptsEngine();
+            return spec.beforeEngine().known().isPresent() || step.address().is(Kinds.MOUNT) || spec.interruptsEngine();
         }
     }
 
@@ -204,7 +205,7 @@ public final class SettingsOrder implements OrderRule {
                 .values()
                 .stream()
                 .gather(Gatherers.windowFixed(
-                        Math.max(1, block.getFirst().spec().batch())))
+                        Math.max(1, block.getFirst().spec().batch().known().orElse(1))))
                 .map(hosts -> hosts.stream().flatMap(List::stream).toList())
                 .toList();
         // Neighbors suffice until other edges reverse a pair.

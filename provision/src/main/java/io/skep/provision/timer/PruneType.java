@@ -154,12 +154,13 @@ public final class PruneType extends TimerType implements Diffing, Sandboxed {
         EngineSpec engine = EngineSpec.of(BundledEngine.expand(directory, spec, Optional.empty()));
         if (engine.bundled()
                 .file()
+                .known()
                 .filter(file -> !LocalFile.exists(directory, file))
                 .isPresent()) {
             return Optional.empty();
         }
         TreeSet<String> names = new TreeSet<>();
-        for (String archive : engine.preload()) {
+        for (String archive : engine.preload().known()) {
             try (LocalFile file = LocalFile.open(directory, archive)) {
                 for (ImageArchive.Image image : file.images().images()) {
                     names.add(image.id());

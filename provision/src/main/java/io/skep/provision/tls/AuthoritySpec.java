@@ -3,6 +3,7 @@ package io.skep.provision.tls;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
@@ -17,8 +18,8 @@ import java.util.Optional;
 /** The spec of the CA resource, and the attribute names that it shares with client and engine specs. */
 record AuthoritySpec(
         KeyType keyType,
-        @Default("87600h") Duration valid,
-        Duration overlap,
+        @Default("87600h") MaybeKnown<Duration> valid,
+        MaybeKnown<Duration> overlap,
         Optional<CustomCa> ca,
         String rotation,
         Optional<String> servers) {
@@ -60,8 +61,8 @@ record AuthoritySpec(
 
     /** A CA that the user supplies, in PEM. {@code rawKey} is still marked sensitive. */
     record CustomCa(
-            Optional<String> certificate,
-            String key,
+            MaybeKnown<String> certificate,
+            MaybeKnown<String> key,
             @Named(KEY) Value rawKey) {}
 
     static AuthoritySpec of(Entries spec) {

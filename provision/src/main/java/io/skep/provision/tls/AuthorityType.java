@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -164,8 +165,14 @@ public final class AuthorityType implements ResourceType, Rehearsable {
             Optional<String> validityProblem = spec.ca().isPresent()
                     ? Optional.empty()
                     : Validity.renewalReason(authority.root().certificate(), now);
-            return validityProblem.orElseGet(() ->
-                    authority.hasOverlapEnded(spec.overlap(), now) ? OVERLAP_ENDED.text() : CertificateCheck.VALID);
+            return validityProblem.orElseGet(
+                    () -> hasOverlapEnded(spec) ? OVERLAP_ENDED.text() : CertificateCheck.VALID);
+        }
+
+        /** The previous CA stays trusted while the overlap is unknown. */
+        private boolean hasOverlapEnded(AuthoritySpec spec) {
+            return !spec.overlap().isUnknown()
+                    && authority.hasOverlapEnded(spec.overlap().known().orElse(Duration.ZERO), now);
         }
 
         /**
@@ -173,7 +180,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
          * configured key is reported, so that a different encoding of the same key is not a difference.
          */
         private Entries observedCustomCa(AuthoritySpec.CustomCa configured) {
-            String configuredPem = configured.certificate().orElse("");
+            String configuredPem = configured.certificate().known().orElse("");
             boolean matches = authority.root().matchesPem(configuredPem);
             TreeMap<String, Value> customCa = new TreeMap<>();
             customCa.put(

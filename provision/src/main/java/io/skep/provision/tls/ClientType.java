@@ -85,7 +85,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
         String pem = files.isComplete() ? files.certificate() : stored.orElse("");
         CertificateCheck check = new CertificateCheck(
                 List.of(authority.get().root().certificate()),
-                CertificateSpec.of(target.spec()).keyType().configName(),
+                CertificateSpec.of(target.spec()).keyType().get().configName(),
                 new TreeSet<>(),
                 true);
         String status = check.status(pem, context.now());

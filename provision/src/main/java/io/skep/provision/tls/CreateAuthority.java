@@ -53,7 +53,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
 
     private static CertificateAuthority update(
             ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
-        Duration overlap = desired.overlap();
+        Duration overlap = desired.overlap().require().orElse(Duration.ZERO);
         if (isRotationDue(context, existing, desired)) {
             context.progress("rotating the certificate authority"
                     + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
@@ -75,7 +75,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
     private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
 
         if (desired.ca().isPresent()) {
-            return !existing.root().matchesPem(desired.ca().get().certificate().orElse(""));
+            return !existing.root()
+                    .matchesPem(desired.ca().get().certificate().known().orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
         return !desired.rotation().equals(existing.rotation())
@@ -89,14 +90,19 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
         return desired.ca().isPresent()
                 ? loadCustomCa(desired.ca().get())
                 : new CertificateIssuer(new SecureRandom(), context.now())
-                        .createCa(context.ownership().topology(), desired.keyType(), desired.valid());
+                        .createCa(
+                                context.ownership().topology(),
+                                desired.keyType(),
+                                desired.valid().get());
     }
 
     private static CaCertificate loadCustomCa(AuthoritySpec.CustomCa customCa) {
         try {
-            PrivateKey key = Pem.parsePrivateKey(customCa.key());
+            PrivateKey key = Pem.parsePrivateKey(customCa.key().get());
             CaCertificate root = new CaCertificate(
-                    Pem.parseCertificates(customCa.certificate().orElse("")).getFirst(), Optional.of(key));
+                    Pem.parseCertificates(customCa.certificate().known().orElse(""))
+                            .getFirst(),
+                    Optional.of(key));
             if (!CaCertificate.keyMatches(key, root.certificate())) {
                 throw new UserError(
                         "tls: \"ca.key\" does not match \"ca.certificate\". Use the private key that belongs to the certificate");

@@ -38,12 +38,13 @@ record IssueClientCertificate(
         CertificateSpec desired = CertificateSpec.of(context.resolve(spec));
         CertificateAuthority authority = CertificateAuthority.require(context);
         ClientFiles files = ClientFiles.of(context.dataDirectory(), address.name());
-        KeyType type = desired.keyType();
+        KeyType type = desired.keyType().get();
         CertificateCheck check =
                 new CertificateCheck(List.of(authority.root().certificate()), type.configName(), new TreeSet<>(), true);
         boolean isValid = check.status(files.certificate(), context.now()).equals(CertificateCheck.VALID);
         if (!files.isComplete() || replaceKey || !isValid) {
-            IssuedCertificate issued = issue(context, files, type, desired.valid());
+            IssuedCertificate issued =
+                    issue(context, files, type, desired.valid().get());
             files.write(
                     authority.bundle(),
                     Pem.encode(issued.certificate()),

@@ -33,7 +33,11 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      */
     public String status(CertificateAuthority authority, String certificate, Instant now) {
         CertificateSpec spec = CertificateSpec.of(tls);
-        String status = new CertificateCheck(authority.trusted(), spec.keyType().configName(), names, spec.peer())
+        String status = new CertificateCheck(
+                        authority.trusted(),
+                        spec.keyType().known().orElse(KeyType.EC).configName(),
+                        names,
+                        spec.peer().is(true))
                 .status(certificate, now);
         // Plans store the status, which lists the missing names.
         return status.startsWith(CertificateCheck.WITHOUT_NAMES) && OpaqueValues.containsSecret(tls)
@@ -63,7 +67,13 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
                 .orElseThrow(() -> CertificateAuthority.missingKeyError(context));
         CertificateSpec spec = CertificateSpec.of(tls);
         return new CertificateIssuer(new SecureRandom(), context.now())
-                .issueServer(signer, name, names, spec.keyType(), spec.valid(), spec.peer());
+                .issueServer(
+                        signer,
+                        name,
+                        names,
+                        spec.keyType().get(),
+                        spec.valid().get(),
+                        spec.peer().is(true));
     }
 
     /** Returns when a certificate expires, or empty if the text is not a certificate. */

@@ -113,7 +113,7 @@ public final class TlsBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown(AuthoritySpec.KEY_TYPE, CLIENTS, CLIENTS_VALID, ROTATE);
+
         READER.read(block.body()).clientNames().stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
                 .forEach(name -> block.diagnostics()
@@ -200,7 +200,7 @@ public final class TlsBlock implements BlockType {
         }
         AuthoritySpec.of(block.body())
                 .ca()
-                .flatMap(AuthoritySpec.CustomCa::certificate)
+                .flatMap(customCa -> customCa.certificate().known())
                 .flatMap(TlsBlock::findCertificateProblem)
                 .ifPresent(problem -> block.diagnostics()
                         .error(

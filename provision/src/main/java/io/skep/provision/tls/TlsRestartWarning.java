@@ -7,6 +7,8 @@ import io.skep.plans.core.model.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import java.util.List;
@@ -21,9 +23,9 @@ public final class TlsRestartWarning implements OrderRule {
     private static final SpecReader<Engine> ENGINE = SpecReader.of(Engine.class);
 
     /** The engine's own record cannot be used here, because its package depends on this one. */
-    private record Engine(Options options) {}
+    private record Engine(PartlyKnown<Options> options) {}
 
-    private record Options(@Named(LIVE_RESTORE) boolean liveRestore) {}
+    private record Options(@Named(LIVE_RESTORE) MaybeKnown<Boolean> liveRestore) {}
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext planContext) {
@@ -47,6 +49,6 @@ public final class TlsRestartWarning implements OrderRule {
                 && update.address().is(Kinds.ENGINE)
                 && update.differences().stream()
                         .anyMatch(difference -> difference.path().startsWith("tls."))
-                && !ENGINE.read(update.after()).options().liveRestore();
+                && !ENGINE.read(update.after()).options().known().liveRestore().is(true);
     }
 }

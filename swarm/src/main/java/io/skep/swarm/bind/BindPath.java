@@ -49,12 +49,13 @@ record BindPath(String text) implements Comparable<BindPath> {
     }
 
     private static Optional<String> sourceOf(ServiceSpec.Mount mount) {
-        Map<String, String> options = mount.volume().options();
+        Map<String, String> options = mount.volume().options().known();
         if (mount.type().equals("bind")) {
-            return mount.source();
+            return mount.source().known();
         }
         return Optional.ofNullable(options.get("device"))
-                .filter(_ -> Set.of("", "local").contains(mount.volume().driver())
+                .filter(_ -> Set.of("", "local")
+                                .contains(mount.volume().driver().known().orElse(""))
                         && options.getOrDefault("o", "").matches("(.*,)?r?bind(,.*)?"));
     }
 

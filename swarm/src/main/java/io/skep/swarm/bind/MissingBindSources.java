@@ -7,6 +7,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 public final class MissingBindSources implements PlanCheck {
     private static final SpecReader<EngineFields> ENGINE = SpecReader.of(EngineFields.class);
 
-    private record EngineFields(Optional<String> dataRoot) {}
+    private record EngineFields(MaybeKnown<String> dataRoot) {}
 
     @Override
     public Optional<Record> survey(ReadContext context, SurveyScope scope) throws InterruptedException {
@@ -85,7 +86,8 @@ public final class MissingBindSources implements PlanCheck {
             }
             boolean standard =
                     source.isStandard(ENGINE.read(context.spec(host.engine()).orElse(Entries.NONE))
-                            .dataRoot());
+                            .dataRoot()
+                            .known());
             boolean newHost = isNew(host)
                     && !(context.change(host) instanceof Change.Create
                             && survey.missing().containsKey(host));

@@ -4,6 +4,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -22,7 +23,11 @@ record PathSetting(Address address, Address host, Optional<BindPath> path, boole
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
 
     private record Fields(
-            Optional<String> host, Optional<String> path, String device, Optional<String> name, boolean absent) {}
+            Optional<String> host,
+            MaybeKnown<String> path,
+            MaybeKnown<String> device,
+            MaybeKnown<String> name,
+            boolean absent) {}
 
     /** Returns the settings that exist after the plan. */
     static List<PathSetting> desired(PlanContext context) {
@@ -54,9 +59,10 @@ record PathSetting(Address address, Address host, Optional<BindPath> path, boole
                         .map(host -> Address.parseReference(Kinds.HOST, host))
                         .orElseGet(address::host),
                 fields.path()
-                        .or(() -> fields.name().map(name -> "/home/" + name))
+                        .known()
+                        .or(() -> fields.name().known().map(name -> "/home/" + name))
                         .map(BindPath::new),
-                fields.device().matches("(//|[^/]+:/).*"));
+                fields.device().known().orElse("").matches("(//|[^/]+:/).*"));
     }
 
     /** Returns whether the setting may be the source itself, above it or inside it. */

@@ -38,7 +38,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
                 keepLatestStages(image, build);
             } else if (spec.builder().host().isPresent()) {
                 // The local cache is the user's.
-                pruneTo(spec.cacheLimit().orElse(DEFAULT_LIMIT));
+                pruneTo(spec.cacheLimit().require().orElse(DEFAULT_LIMIT));
             }
         } catch (RemoteException e) {
             context.progress("warning: what earlier builds left stays until the next one: " + ErrorText.of(e));

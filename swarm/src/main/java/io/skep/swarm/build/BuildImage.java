@@ -100,7 +100,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
         ImageOutputs before = ImageOutputs.of(prior);
         Optional<ImageName> previous =
                 before.name().filter(last -> !last.equals(name)).or(before::previous);
-        Platform requested = image.platform().map(Platform::parse).orElse(SIMULATED_PLATFORM);
+        Platform requested = image.platform().known().map(Platform::parse).orElse(SIMULATED_PLATFORM);
         Entries outputs = Entries.NONE
                 .with(ImageOutputs.NAME, Values.text(name.text()))
                 .with(
@@ -147,7 +147,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 engine.load(out -> Files.copy(archive.file(), out));
             }
         }
-        Collection<String> args = image.args().values();
+        Collection<String> args = image.args().known().values();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
             ImageOutputs other = ImageOutputs.of(outputs);
             Optional<ImageName> base = other.name().filter(name -> args.contains(name.text()));
@@ -160,19 +160,19 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
 
     private DockerBuild command(ImageSpec image, Value args, ImageName name, BuildContext files) throws IOException {
         List<String> flags = new ArrayList<>();
-        image.target().ifPresent(target -> flags.add("--target=" + target));
-        image.platform().ifPresent(platform -> flags.add("--platform=" + platform));
+        image.target().known().ifPresent(target -> flags.add("--target=" + target));
+        image.platform().known().ifPresent(platform -> flags.add("--platform=" + platform));
         if (revision > ImageOutputs.of(prior).revision()) {
             flags.add("--no-cache");
         }
         Map<String, String> secretArgs = new TreeMap<>();
-        image.args().forEach((key, value) -> {
+        image.args().known().forEach((key, value) -> {
             if (ImageSpec.isSensitive(args, key)) {
                 secretArgs.put(key, value);
             } else {
                 flags.add("--build-arg=" + key + "=" + value);
             }
         });
-        return new DockerBuild(name, files, flags, secretArgs, image.secrets(), image.buildKitFeature(files));
+        return new DockerBuild(name, files, flags, secretArgs, image.secrets().known(), image.buildKitFeature(files));
     }
 }

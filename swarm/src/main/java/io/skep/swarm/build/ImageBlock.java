@@ -5,6 +5,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -12,6 +13,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ClusterBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,6 +21,11 @@ import java.util.TreeSet;
 public final class ImageBlock implements BlockType {
     /** Linux allows an environment variable 128 KiB. */
     private static final int MAX_SECRET_SIZE = 100_000;
+
+    private static final SpecReader<BuildInputs> INPUTS = SpecReader.of(BuildInputs.class, ImageSchema.BLOCK);
+
+    /** What a plan reads to name an image, so that it must be known. */
+    record BuildInputs(String context, String dockerfile, List<String> preload, Optional<String> platform) {}
 
     @Override
     public String name() {
@@ -47,16 +54,9 @@ public final class ImageBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown(ImageSchema.BUILD_HOST);
         Entries body = block.body();
-        for (String key :
-                List.of(ImageSchema.CONTEXT, ImageSchema.DOCKERFILE, ImageSchema.PRELOAD, ImageSchema.PLATFORM)) {
-            if (OpaqueValues.containsUnknown(body.get(key))) {
-                error(block, key, "Value not known until apply", "skep needs \"" + key + "\" when it plans.");
-            }
-        }
         ImageSpec spec = ImageSpec.of(body);
-        if (isRemote(spec.context())) {
+        if (isRemote(INPUTS.read(body).context())) {
             error(
                     block,
                     ImageSchema.CONTEXT,

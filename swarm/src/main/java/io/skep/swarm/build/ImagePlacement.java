@@ -111,7 +111,7 @@ public final class ImagePlacement {
     /** Returns the architectures to which a service is limited, or none if it may run on any. */
     private List<String> architectures(Resource service) {
         return Stream.concat(
-                        ServiceSpec.of(service.spec()).platforms().stream(),
+                        ServiceSpec.of(service.spec()).platforms().known().stream(),
                         constraints(service)
                                 .filter(constraint -> constraint.mustEqual()
                                         && constraint.key().equalsIgnoreCase("node.platform.arch"))

@@ -39,9 +39,10 @@ public final class ImageSchema {
                     new Type.Form("[a-z]+/[a-z0-9_]+(/v[0-9.]+)?", "one platform, such as \"linux/arm64\""),
                     "The platform to build for. Default: that of the engine that builds."),
             Attribute.optional(
-                    BUILD_HOST,
-                    new Type.Reference(Kinds.HOST),
-                    "The host whose engine builds the image. Default: the local engine."),
+                            BUILD_HOST,
+                            new Type.Reference(Kinds.HOST),
+                            "The host whose engine builds the image. Default: the local engine.")
+                    .neededToPlan(),
             Attribute.optional(
                     CACHE_LIMIT,
                     new Type.Size(),

@@ -5,6 +5,8 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
@@ -34,21 +36,20 @@ import tools.jackson.databind.node.ArrayNode;
  * is unknown or sensitive.
  */
 record ImageSpec(
-        String context,
-        String dockerfile,
-        Map<String, String> args,
-        Map<String, String> secrets,
-        Optional<String> target,
-        Optional<String> platform,
-        @Named("build_host") Optional<String> buildHostReference,
-        Optional<Long> cacheLimit,
-        List<String> preload,
+        MaybeKnown<String> context,
+        MaybeKnown<String> dockerfile,
+        PartlyKnown<Map<String, String>> args,
+        PartlyKnown<Map<String, String>> secrets,
+        MaybeKnown<String> target,
+        MaybeKnown<String> platform,
+        @Named("build_host") MaybeKnown<String> buildHostReference,
+        MaybeKnown<Long> cacheLimit,
+        PartlyKnown<List<String>> preload,
         String contextDigest,
         Optional<String> repository,
         boolean simulated,
         @Named("args") Value rawArgs,
-        @Named("secrets") Value rawSecrets,
-        @Named("target") Value rawTarget) {
+        @Named("secrets") Value rawSecrets) {
     private static final SpecReader<ImageSpec> READER = SpecReader.of(ImageSpec.class, ImageSchema.RESOURCE);
     private static final int TAG_LENGTH = 12;
 
@@ -77,7 +78,7 @@ record ImageSpec(
     }
 
     Optional<Address> buildHost() {
-        return buildHostReference.map(host -> Address.parseReference(Kinds.HOST, host));
+        return buildHostReference.known().map(host -> Address.parseReference(Kinds.HOST, host));
     }
 
     EngineLocation builder() {
@@ -87,7 +88,7 @@ record ImageSpec(
     }
 
     BuildContext files(Path directory) throws IOException {
-        return BuildContext.read(FileNames.resolve(directory, context), dockerfile);
+        return BuildContext.read(FileNames.resolve(directory, context.get()), dockerfile.get());
     }
 
     /** Returns the digest of a context as the spec holds it. */
@@ -122,7 +123,7 @@ record ImageSpec(
 
     List<PreloadArchive> archives(Path directory) throws IOException {
         List<PreloadArchive> archives = new ArrayList<>();
-        for (String path : preload()) {
+        for (String path : preload().known()) {
             archives.add(PreloadArchive.read(FileNames.resolve(directory, path)));
         }
         return archives;
@@ -142,20 +143,18 @@ record ImageSpec(
      */
     Optional<ImageName> name(String preloadDigest, long revision, SecretDigest digests) {
 
-        if (OpaqueValues.containsUnknown(rawArgs)
-                || OpaqueValues.isUnknown(Values.revealed(rawSecrets))
-                || OpaqueValues.containsUnknown(rawTarget)) {
+        if (!args.isComplete() || OpaqueValues.isUnknown(Values.revealed(rawSecrets)) || target.isUnknown()) {
             return Optional.empty();
         }
         ArrayNode inputs = EngineJson.array().add(preloadDigest).add(revision);
         // Without a platform the builder decides the architecture, so another builder must not reuse the old build.
         inputs.add(contextDigest)
-                .add(target.orElse(""))
-                .add(platform.or(this::buildHostReference).orElse(""));
+                .add(target.require().orElse(""))
+                .add(platform.known().or(buildHostReference::known).orElse(""));
         if (OpaqueValues.containsSecret(rawArgs)) {
             inputs.add(digests.of(OpaqueValues.reveal(rawArgs)));
         } else {
-            args.forEach(inputs.addObject()::put);
+            args.known().forEach(inputs.addObject()::put);
         }
         keys(rawSecrets).forEach(inputs::add);
         String tag = Sha256.hex(EngineJson.write(inputs).getBytes(StandardCharsets.UTF_8))

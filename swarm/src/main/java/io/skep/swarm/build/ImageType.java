@@ -82,7 +82,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     /** Returns whether a service runs an image that skep builds. */
     public static boolean isUsedBy(Entries service) {
         return !referencedBy(service).isEmpty()
-                || new ImageName(ServiceSpec.of(service).image()).isBuilt();
+                || new ImageName(ServiceSpec.of(service).image().known().orElse("")).isBuilt();
     }
 
     /** Returns the value of {@code image.NAME.name}. */
@@ -116,8 +116,8 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public Entries forSandbox(Entries spec, Path topologyDirectory, Consumer<String> emptyArchive) {
         ImageSpec image = ImageSpec.of(spec);
-        image.preload().forEach(emptyArchive);
-        Path context = topologyDirectory.resolve(image.context());
+        image.preload().known().forEach(emptyArchive);
+        Path context = topologyDirectory.resolve(image.context().get());
         return spec.with(
                         ImageSchema.CONTEXT,
                         Values.text(context.toAbsolutePath().normalize().toString()))
@@ -207,7 +207,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         if (image.dependencies().stream().anyMatch(dependency -> dependency.is(Kinds.ARCHIVE))) {
             return List.of();
         }
-        return ImageSpec.of(image.spec()).preload().stream()
+        return ImageSpec.of(image.spec()).preload().known().stream()
                 .map(file -> FileNames.resolve(context.directory(), file))
                 .filter(file -> !Files.isRegularFile(file))
                 .map(
@@ -227,7 +227,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 && built.name().equals(spec.name(built.preloadDigest(), built.revision(), digests))) {
             return Optional.of(built.platform());
         }
-        Optional<Platform> configured = spec.platform().map(Platform::parse);
+        Optional<Platform> configured = spec.platform().known().map(Platform::parse);
         EngineLocation builder = spec.builder();
         if (builder.equals(EngineLocation.LOCAL)) {
             Platform nativePlatform = new EngineImages(builder.reader(context)).nativePlatform();
@@ -260,9 +260,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         boolean archivesKnown = change instanceof Change.Update update
                 ? update.differences().stream()
                         .noneMatch(difference -> difference.path().equals(ImageSchema.PRELOAD))
-                : spec.preload().isEmpty();
+                : spec.preload().known().isEmpty();
         Optional<ImageName> name = spec.name(
-                        spec.preload().isEmpty() ? "" : built.preloadDigest(),
+                        spec.preload().known().isEmpty() ? "" : built.preloadDigest(),
                         built.revisionAfter(change),
                         new SecretDigest(lineage))
                 .filter(_ -> archivesKnown);
@@ -286,7 +286,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .read(desiredSpec(dependencyChange))
                 .file()
                 .filter(file -> dependencyChange.address().is(Kinds.ARCHIVE))
-                .filter(ImageSpec.of(desired).preload()::contains)
+                .filter(ImageSpec.of(desired).preload().known()::contains)
                 .map(file ->
                         new Difference(ImageSchema.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()

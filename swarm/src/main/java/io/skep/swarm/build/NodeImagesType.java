@@ -22,6 +22,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -74,7 +75,9 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
      * @param images all images, including those whose names are not known yet
      */
     record NodeImages(
-            Entries images, @Named("images") Map<String, String> names, Map<String, List<String>> architectures) {
+            Entries images,
+            @Named("images") PartlyKnown<Map<String, String>> names,
+            Map<String, List<String>> architectures) {
         static NodeImages of(Entries spec) {
             return READER.read(spec);
         }
@@ -150,7 +153,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
             List<ImageName> present = new EngineImages(HostEngines.reader(context, target.address())).built();
             NodeImages spec = NodeImages.of(target.spec());
             SortedMap<String, String> images = new TreeMap<>();
-            for (Map.Entry<String, String> image : spec.names().entrySet()) {
+            for (Map.Entry<String, String> image : spec.names().known().entrySet()) {
                 if (present.contains(new ImageName(image.getValue()))
                         || spec.isKeptOff(image.getKey(), platformOf(context, target.address()))) {
                     images.put(image.getKey(), image.getValue());

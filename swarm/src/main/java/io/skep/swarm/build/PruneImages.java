@@ -31,7 +31,8 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep {
 
     @Override
     public Entries run(ApplyContext context) throws InterruptedException {
-        String repository = new ImageName(ServiceSpec.of(context.resolve(spec)).image()).repository();
+        String repository =
+                new ImageName(ServiceSpec.of(context.resolve(spec)).image().get()).repository();
         for (Entries outputs : context.outputs(ImageType.KIND).values()) {
             ImageOutputs image = ImageOutputs.of(outputs);
             if (image.name()

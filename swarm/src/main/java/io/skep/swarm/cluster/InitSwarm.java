@@ -51,7 +51,7 @@ public record InitSwarm(
         if (before.isInactive()) {
             Entries desired = context.resolve(spec);
             NodeAddresses addresses = NodeAddresses.of(context, host, nodeSpec);
-            checkRoutes(context, SwarmSpec.of(desired).defaultAddrPool());
+            checkRoutes(context, SwarmSpec.of(desired).defaultAddrPool().require());
             engine.post(ApiPath.to("/swarm/init"), SwarmDocument.initRequest(desired, addresses, context.ownership()));
             context.progress("The swarm advertises " + addresses.advertise());
         } else if (before.isLocked() && Cluster.id(context).isPresent()) {

@@ -39,7 +39,7 @@ public final class NewUnlockKey implements PlanCheck {
 
     private static Optional<String> effect(Change change) {
         if (change instanceof Change.Create create
-                && SwarmSpec.of(create.after()).autolock().orElse(false)) {
+                && SwarmSpec.of(create.after()).autolock().known().orElse(false)) {
             return Optional.of("creates an autolocked swarm");
         }
         if (!(change instanceof Change.Update update)) {
@@ -47,12 +47,12 @@ public final class NewUnlockKey implements PlanCheck {
         }
         SwarmSpec before = SwarmSpec.of(update.before());
         SwarmSpec after = SwarmSpec.of(update.after());
-        if (!before.autolock().orElse(false)) {
-            return after.autolock().filter(enabled -> enabled).map(_ -> "turns autolock on");
+        if (!before.autolock().known().orElse(false)) {
+            return after.autolock().known().filter(enabled -> enabled).map(_ -> "turns autolock on");
         }
-        return Optional.ofNullable(after.rotate().get(Rotation.UNLOCK_KEY))
-                .filter(value -> after.autolock().orElse(true)
-                        && !value.equals(before.rotate().get(Rotation.UNLOCK_KEY)))
+        return Optional.ofNullable(after.rotate().known().get(Rotation.UNLOCK_KEY))
+                .filter(value -> after.autolock().known().orElse(true)
+                        && !value.equals(before.rotate().known().get(Rotation.UNLOCK_KEY)))
                 .map(_ -> "rotates the unlock key, so your saved copy stops working");
     }
 }

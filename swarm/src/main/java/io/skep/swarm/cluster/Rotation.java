@@ -47,7 +47,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     /** Sets the rotation labels to the values in the spec. */
     static void writeLabels(ObjectNode labels, SwarmSpec desired) {
         for (String name : CREDENTIALS) {
-            Optional.ofNullable(desired.rotate().get(name))
+            Optional.ofNullable(desired.rotate().known().get(name))
                     .ifPresentOrElse(
                             value -> labels.put(LABEL_PREFIX + name, value), () -> labels.remove(LABEL_PREFIX + name));
         }
@@ -75,7 +75,7 @@ record Rotation(boolean rootCa, boolean joinTokens, boolean unlockKey) {
     }
 
     private static boolean isDue(String name, SwarmSpec desired, JsonNode labels) {
-        return Optional.ofNullable(desired.rotate().get(name))
+        return Optional.ofNullable(desired.rotate().known().get(name))
                 .filter(value -> !value.equals(labels.path(LABEL_PREFIX + name).asString("")))
                 .isPresent();
     }

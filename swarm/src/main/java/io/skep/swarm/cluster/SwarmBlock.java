@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -52,8 +53,7 @@ public final class SwarmBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown("autolock", "rotate_after_join");
-        block.preferKnown("upgrade");
+
         new SwarmValidator(
                         block.body(),
                         (path, message) -> block.diagnostics()
@@ -113,8 +113,10 @@ public final class SwarmBlock implements BlockType {
             checkRange("snapshot_interval", 1, Integer.MAX_VALUE);
             checkRange("log_entries_for_slow_followers", 1, Integer.MAX_VALUE);
             checkRange("heartbeat_tick", 1, Integer.MAX_VALUE);
-            checkTicks(spec.heartbeatTick(), spec.electionTick());
-            checkPools(spec.defaultAddrPool(), spec.subnetSize());
+            if (!spec.heartbeatTick().isUnknown() && !spec.electionTick().isUnknown()) {
+                checkTicks(spec.heartbeatTick().get(), spec.electionTick().get());
+            }
+            checkPools(spec.defaultAddrPool().known(), spec.subnetSize());
             checkCa(spec.ca(), spec.externalCa());
             checkRotation(spec);
             long batch = spec.upgrade().batch();
@@ -132,7 +134,7 @@ public final class SwarmBlock implements BlockType {
             }
         }
 
-        private void checkPools(List<String> pools, long size) {
+        private void checkPools(List<String> pools, MaybeKnown<Long> size) {
             List<Cidr> earlierPools = new ArrayList<>();
             for (String text : pools) {
                 Optional<Cidr> pool = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
@@ -140,10 +142,11 @@ public final class SwarmBlock implements BlockType {
                     report(POOL, "\"" + text + "\" in " + POOL + " is not an IPv4 subnet such as 10.20.0.0/16.");
                     continue;
                 }
-                if (size < pool.get().prefixLength()) {
+                if (!size.isUnknown() && size.get() < pool.get().prefixLength()) {
                     report(
                             body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
-                            "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between "
+                            "subnets of size " + size.get() + " do not fit into " + text
+                                    + ". subnet_size must be between "
                                     + pool.get().prefixLength() + " and 29.");
                 }
                 if (earlierPools.stream().anyMatch(pool.get()::overlaps)) {
@@ -184,7 +187,7 @@ public final class SwarmBlock implements BlockType {
                         "rotate.ca applies only to a swarm that generates its own root certificate. Change the ca block instead.");
             }
             if (!(rotate.get(Rotation.UNLOCK_KEY) instanceof Value.Nothing)
-                    && !spec.autolock().orElse(false)) {
+                    && !spec.autolock().known().orElse(false)) {
                 report(
                         "rotate.unlock_key",
                         "rotate.unlock_key requires autolock = true. Without autolock, the swarm has no unlock key.");

@@ -39,8 +39,8 @@ final class SwarmCa {
     static void write(ObjectNode document, SwarmSpec spec) {
         if (spec.ca().isSet()) {
             ObjectNode config = document.withObjectProperty("CAConfig");
-            spec.ca().certificate().ifPresent(pem -> config.put("SigningCACert", pem));
-            spec.ca().key().ifPresent(pem -> config.put("SigningCAKey", pem));
+            spec.ca().certificate().known().ifPresent(pem -> config.put("SigningCACert", pem));
+            spec.ca().key().known().ifPresent(pem -> config.put("SigningCAKey", pem));
         }
         List<Entries> externalCas = spec.rawExternalCa();
         if (!externalCas.isEmpty()) {
@@ -84,7 +84,7 @@ final class SwarmCa {
         }
         String root = cluster.trustRoot();
         String certificate = Stream.of(desired, prior)
-                .flatMap(ca -> ca.certificate().stream())
+                .flatMap(ca -> ca.certificate().known().stream())
                 .filter(pem -> isSamePem(pem, root))
                 .findFirst()
                 .orElse(root);

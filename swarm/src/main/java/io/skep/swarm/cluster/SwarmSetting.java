@@ -77,9 +77,10 @@ record SwarmSetting(Attribute attribute, String section, String field, Value def
                     10),
             new SwarmSetting(
                     optional(
-                            Autolock.SETTING,
-                            new Type.Bool(),
-                            "Whether managers require the unlock key after a restart. skep apply unlocks them."),
+                                    Autolock.SETTING,
+                                    new Type.Bool(),
+                                    "Whether managers require the unlock key after a restart. skep apply unlocks them.")
+                            .neededToPlan(),
                     "EncryptionConfig",
                     "AutoLockManagers",
                     Values.bool(false)));

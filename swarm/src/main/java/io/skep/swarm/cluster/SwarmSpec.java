@@ -5,6 +5,9 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
@@ -16,7 +19,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The {@code swarm} block, or the settings that a refresh observed. {@link SwarmSetting} has the settings that are only
@@ -27,25 +29,25 @@ import java.util.Optional;
  * @param log the default {@code log} block of services
  */
 public record SwarmSpec(
-        List<String> defaultAddrPool,
-        @Default("24") long subnetSize,
+        PartlyKnown<List<String>> defaultAddrPool,
+        @Default("24") MaybeKnown<Long> subnetSize,
 
-        @Default("1") long heartbeatTick,
-        @Default("10") long electionTick,
-        Optional<Boolean> autolock,
-        boolean rotateAfterJoin,
+        @Default("1") MaybeKnown<Long> heartbeatTick,
+        @Default("10") MaybeKnown<Long> electionTick,
+        MaybeKnown<Boolean> autolock,
+        MaybeKnown<Boolean> rotateAfterJoin,
         List<ExternalCa> externalCa,
         Ca ca,
-        Map<String, String> rotate,
-        UpgradePolicy upgrade,
+        PartlyKnown<Map<String, String>> rotate,
+        @Named("upgrade") UpgradePolicy.Given givenUpgrade,
         Log log,
         @Named("log") Entries rawLog,
         @Named("external_ca") List<Entries> rawExternalCa,
         @Named("rotate") Entries rawRotate) {
 
     public record Ca(
-            Optional<String> certificate,
-            Optional<String> key,
+            MaybeKnown<String> certificate,
+            MaybeKnown<String> key,
             @Named("certificate") Value rawCertificate,
             @Named("key") Value rawKey) {
         boolean isSet() {
@@ -55,7 +57,7 @@ public record SwarmSpec(
 
     public record ExternalCa(Value url) {}
 
-    public record Log(Optional<String> driver) {}
+    public record Log(MaybeKnown<String> driver) {}
 
     static final String LOG_BLOCK = "log";
 
@@ -102,21 +104,27 @@ public record SwarmSpec(
                             .replacing(),
                     optional("labels", new Type.MapOf(TEXT, true), "Labels of the swarm."),
                     optional(
-                            Rotation.AFTER_JOIN,
-                            new Type.Bool(),
-                            "Whether to rotate the join tokens after each apply that joins nodes."))
+                                    Rotation.AFTER_JOIN,
+                                    new Type.Bool(),
+                                    "Whether to rotate the join tokens after each apply that joins nodes.")
+                            .neededToPlan())
             .withAttributes(
                     SwarmSetting.ALL.stream().map(SwarmSetting::attribute).toList())
             .withBlock("external_ca", false, true, EXTERNAL_CA)
             .withBlock("ca", false, false, CA)
             .withBlock("rotate", false, false, ROTATE)
-            .withBlock(UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA)
+            .withBlock(
+                    UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA.needed(Attribute.Need.PREFERABLY_TO_PLAN))
             .withBlock(LOG_BLOCK, false, false, LOG);
 
     private static final SpecReader<SwarmSpec> READER = SpecReader.of(SwarmSpec.class, SCHEMA);
 
     public static SwarmSpec of(Entries spec) {
         return READER.read(spec);
+    }
+
+    public UpgradePolicy upgrade() {
+        return givenUpgrade.policy();
     }
 
     /** Returns the swarm of the topology, or the defaults if it has none. */

@@ -90,7 +90,7 @@ public final class SwarmType implements ResourceType, Importing, Diffing, Sequen
         Entries own = copy.remove(spec, "The copy has a CA of its own.", "ca", "external_ca");
         return copy.simulated()
                 ? own
-                : copy.withLocalLogs(own, SwarmSpec.of(own).log().driver(), "log");
+                : copy.withLocalLogs(own, SwarmSpec.of(own).log().driver().known(), "log");
     }
 
     @Override

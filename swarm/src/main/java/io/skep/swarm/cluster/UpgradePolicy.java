@@ -3,6 +3,8 @@ package io.skep.swarm.cluster;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Values;
@@ -19,6 +21,23 @@ import java.util.List;
  * @param observe how long to watch each node before moving to the next, such as {@code 10s}; empty to skip watching
  */
 public record UpgradePolicy(long batch, List<String> canary, String surge, String observe) {
+
+    /** The block as it is written. */
+    public record Given(
+            MaybeKnown<Long> batch,
+            PartlyKnown<List<String>> canary,
+            MaybeKnown<String> surge,
+            MaybeKnown<String> observe) {
+
+        /** A plan that does not know the batch takes one node at a time, and surges only the services that allow it. */
+        UpgradePolicy policy() {
+            return new UpgradePolicy(
+                    batch.known().orElse(1L),
+                    canary.known(),
+                    surge.known().orElse(START_FIRST),
+                    observe.known().orElse(""));
+        }
+    }
 
     /** The name of the block. */
     static final String BLOCK = "upgrade";

@@ -11,8 +11,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -67,7 +67,7 @@ public final class AnonymousVolumes implements PlanCheck {
         for (Entries outputs : context.outputs(Kinds.VOLUME).values()) {
             Optional<Address> holder = VolumeOutputs.of(outputs).holderAddress().filter(hosts::contains);
             if (holder.isPresent()) {
-                written(context, holder.get(), Values.textOf(outputs, "name").orElseThrow()).stream()
+                written(context, holder.get(), ObjectOutputs.of(outputs).name().orElseThrow()).stream()
                         .map(written -> warning(
                                 "Data will be lost for good",
                                 written,

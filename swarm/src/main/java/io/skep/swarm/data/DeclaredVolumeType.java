@@ -21,6 +21,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectOutputs;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import io.skep.swarm.volume.LocalVolumeSpec.Status;
 import io.skep.swarm.volume.VolumeType;
@@ -65,7 +66,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         VolumeOutputs stored = VolumeOutputs.of(target.outputs());
         // An interrupted update has stored the new name.
         String name = stored.holder()
-                .flatMap(_ -> Values.textOf(target.outputs(), "name"))
+                .flatMap(_ -> ObjectOutputs.of(target.outputs()).name())
                 .orElse(LocalVolumeSpec.of(target.spec()).name());
         List<Address> configured = Stream.concat(target.desired().stream(), target.stored().stream())
                 .flatMap(spec -> LocalVolumeSpec.ifLocal(spec).stream())

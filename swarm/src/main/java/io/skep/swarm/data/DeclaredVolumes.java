@@ -169,7 +169,8 @@ public final class DeclaredVolumes {
             check(service, fields, volumes);
         }
         if (constraints instanceof Value.Later) {
-            volumes.forEach(volume -> unknown.add(volume.spec().get("name")));
+            volumes.forEach(volume ->
+                    unknown.add(Values.text(LocalVolumeSpec.of(volume.spec()).name())));
         } else if (!volumes.isEmpty()) {
             List<Value> items = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
             volumes.stream()
@@ -230,13 +231,14 @@ public final class DeclaredVolumes {
                     "Give these volumes the same host.");
         }
         for (ServiceSpec.Mount mount : fields.mounts()) {
-            if (mount.source().filter(name -> byName.containsKey(name)).isPresent()
-                    && !(Set.of("", "local").contains(mount.volume().driver())
-                            && mount.volume().options().isEmpty())) {
+            if (mount.source().known().filter(name -> byName.containsKey(name)).isPresent()
+                    && !(Set.of("", "local")
+                                    .contains(mount.volume().driver().known().orElse(""))
+                            && mount.volume().options().known().isEmpty())) {
                 error(
                         "Declared volume has a driver",
                         service,
-                        "mounts " + mount.source().get()
+                        "mounts " + mount.source().known().get()
                                 + " with a driver or options, but only a plain local volume can be declared.",
                         "Remove the volume block, or the mount's driver and options.");
             }
@@ -245,7 +247,8 @@ public final class DeclaredVolumes {
         for (Resource volume : volumes) {
             Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
             boolean limited = !fields.restartCondition().orElse("any").equals("any")
-                    || Values.longOf(Values.entriesOf(service.spec(), "restart"), "max_attempts")
+                    || fields.restart()
+                                    .flatMap(restart -> restart.maxAttempts().known())
                                     .orElse(0L)
                             > 0;
             if (backup != null

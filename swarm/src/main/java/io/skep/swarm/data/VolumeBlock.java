@@ -137,7 +137,7 @@ public final class VolumeBlock implements BlockType {
         List<Resource> resources = new ArrayList<>(List.of(
                 new Resource(block.address(), spec, dependencies, block.range().toString())));
         if (block.body().get(Kinds.BACKUP) instanceof Entries backup) {
-            block.requireKnown("backup.drill");
+
             BackupSpec.problems(backup)
                     .forEach((field, problem) ->
                             ClusterBlock.error(block, Kinds.BACKUP + "." + field, "Invalid backup", problem));
@@ -146,7 +146,7 @@ public final class VolumeBlock implements BlockType {
             resources.add(new Resource(
                     block.address().as(Kinds.BACKUP),
                     backup.with(Kinds.HOST, spec.get(Kinds.HOST))
-                            .with(Kinds.VOLUME, spec.get("name"))
+                            .with(Kinds.VOLUME, Values.text(volume.name()))
                             .with(LocalVolumeSpec.STATUS, Status.ACTIVE.toValue()),
                     needed,
                     block.sourceRanges()

@@ -9,11 +9,11 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,18 +29,18 @@ public final class VolumeWriters implements PlanCheck {
     private static List<String> written(ServiceSpec service) {
         List<String> declared = LocalVolumeSpec.declaredIn(service);
         return service.mounts().stream()
-                .filter(mount -> !mount.readOnly() && !service.mode().isJob())
-                .flatMap(mount -> mount.source().stream())
+                .filter(mount -> !mount.readOnly().is(true) && !service.mode().isJob())
+                .flatMap(mount -> mount.source().known().stream())
                 .filter(declared::contains)
                 .distinct()
                 .toList();
     }
 
     private static List<String> startingFirst(Entries service) {
-        return Stream.of("update", "rollback")
-                .filter(block -> Values.textOf(Values.entriesOf(service, block), "order")
-                        .filter("start-first"::equals)
-                        .isPresent())
+        ServiceSpec spec = ServiceSpec.of(service);
+        return Stream.of(Map.entry("update", spec.update()), Map.entry("rollback", spec.rollback()))
+                .filter(block -> block.getValue().startsFirst())
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -70,7 +70,7 @@ public final class VolumeWriters implements PlanCheck {
                     && !hasSeveralWriters(VolumeRoutes.running(context, address))) {
                 warnings.add(Diagnostic.warning(
                                 "Replicas share a volume",
-                                "The " + service.replicas() + " replicas of " + context.describe(address)
+                                "The " + service.replicas().get() + " replicas of " + context.describe(address)
                                         + " run on one host, and" + risk)
                         .withHint("Unless the service is made to share its files, set replicas = 1."));
             }
@@ -102,7 +102,7 @@ public final class VolumeWriters implements PlanCheck {
 
     private static boolean hasSeveralWriters(ServiceSpec service) {
         return service.knownReplicas().orElse(1L) > 1
-                && service.maxPerNode() != 1
+                && !service.maxPerNode().mayBe(1L)
                 && !written(service).isEmpty();
     }
 }

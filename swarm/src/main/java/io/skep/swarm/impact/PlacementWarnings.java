@@ -78,7 +78,7 @@ public final class PlacementWarnings implements PlanCheck {
         List<String> bridges = context.addresses(Kinds.NETWORK).stream()
                 .filter(network -> !NetworkType.isPredefined(network)
                         && context.observed(network) instanceof Observed.Present present
-                        && NetworkSpec.of(present.values()).driver().equals("bridge"))
+                        && NetworkSpec.of(present.values()).driver().is("bridge"))
                 .map(Address::toString)
                 .toList();
         return bridges.isEmpty()

@@ -8,7 +8,6 @@ import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
@@ -90,7 +89,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
                 .orElse(address.label());
         // skep names only the machines that its own drivers create.
         boolean isNamed = context.spec(address.host())
-                .flatMap(host -> Values.textOf(host, "driver"))
+                .flatMap(host -> HostOutputs.of(host).driver())
                 .filter(Set.of("generic", "provider")::contains)
                 .isEmpty();
         node.putObject("Description").put("Hostname", isNamed ? name : null);
@@ -133,7 +132,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
     private static ObjectNode withSettings(
             PlanContext context, ObjectNode node, List<Difference> differences, Address address) {
         Entries desired = context.spec(address).orElse(Entries.NONE);
-        if (NodeSpec.of(desired).exclusive()) {
+        if (NodeSpec.of(desired).exclusive().is(true)) {
             node.withObject("/Spec").remove("Labels");
         }
         NodeAttributes.putSpec(node, desired, differences);

@@ -6,7 +6,6 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.ServiceUpdate;
@@ -239,13 +238,14 @@ final class ServiceForecast {
         PlanContext context = swarm.context();
         Set<String> sources = before.mounts().stream()
                 .filter(ServiceSpec.Mount::isClusterVolume)
-                .flatMap(mount -> mount.source().stream())
+                .flatMap(mount -> mount.source().known().stream())
                 .collect(Collectors.toSet());
         return !sources.isEmpty()
                 && context.addresses(Kinds.VOLUME).stream()
                         .filter(volume -> sources.contains(ObjectNames.dockerName(volume.withoutDeposedSuffix()))
                                 || context.valuesBefore(volume)
-                                        .flatMap(values -> VolumeSpec.of(values).group())
+                                        .flatMap(values ->
+                                                VolumeSpec.of(values).group().known())
                                         .filter(group -> sources.contains("group:" + group))
                                         .isPresent())
                         .anyMatch(volume -> interruptsUsersOf(volume.withoutDeposedSuffix()));
@@ -269,7 +269,7 @@ final class ServiceForecast {
 
     /** Returns whether what is {@link #unmounted} may turn out to be mounted still. */
     boolean hasUnknownMountSource() {
-        return after.mounts().stream().map(ServiceSpec.Mount::rawSource).anyMatch(OpaqueValues::containsUnknown);
+        return after.mounts().stream().anyMatch(mount -> mount.source().isUnknown());
     }
 
     /** Returns whether a task may start on another node than the one with its data, or stop while others run on. */
@@ -330,7 +330,7 @@ final class ServiceForecast {
         return update.attributes().isEmpty()
                 ? List.of()
                 : running.stream()
-                        .filter(node -> OpaqueValues.containsUnknown(after.rawConstraints())
+                        .filter(node -> !after.givenConstraints().isComplete()
                                 || !node.states().allMatch(exact::satisfiesConstraints))
                         .toList();
     }

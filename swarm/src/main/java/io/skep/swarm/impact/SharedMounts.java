@@ -6,6 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ record SharedMounts(PlanContext context, List<Share> shares) {
 
     private static final Pattern SERVER = Pattern.compile("//([^/]+)/.*|\\[?([^/]+?)]?:/.*");
 
-    private record Fields(String host, String path, String device) {
+    private record Fields(String host, MaybeKnown<String> path, MaybeKnown<String> device) {
         static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
     }
 
@@ -36,11 +37,11 @@ record SharedMounts(PlanContext context, List<Share> shares) {
         List<Share> shares = new ArrayList<>();
         for (Address mount : context.addresses(Kinds.MOUNT)) {
             context.valuesBefore(mount).map(Fields.READER::read).ifPresent(fields -> {
-                Matcher server = SERVER.matcher(fields.device());
+                Matcher server = SERVER.matcher(fields.device().known().orElse(""));
                 if (server.matches()) {
                     shares.add(new Share(
                             Address.parse(fields.host()),
-                            fields.path(),
+                            fields.path().known().orElse(""),
                             Objects.requireNonNullElse(server.group(1), server.group(2))));
                 }
             });

@@ -115,7 +115,7 @@ public record LegacySpec(
     private static final SpecReader<LegacySpec> READER = SpecReader.of(LegacySpec.class, SCHEMA);
 
     public static LegacySpec of(Entries spec) {
-        return READER.read(spec);
+        return READER.readKnownParts(spec);
     }
 
     public boolean isManager() {

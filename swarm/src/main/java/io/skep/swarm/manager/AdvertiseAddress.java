@@ -74,7 +74,7 @@ public final class AdvertiseAddress {
         if (membership.isInactive() || advertised.isEmpty() || membership.isOnlyManager()) {
             return false;
         }
-        Optional<String> configured = NodeSpec.of(nodeSpec).advertiseAddr();
+        Optional<String> configured = NodeSpec.of(nodeSpec).advertiseAddr().known();
         if (configured.isPresent() && HostAddresses.isIpLiteral(configured.get())) {
             return false;
         }
@@ -98,7 +98,8 @@ public final class AdvertiseAddress {
     public static boolean hasLostAddress(ReadContext context, Address host, Membership membership, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         String advertised = membership.address();
-        Optional<String> expected = NodeSpec.of(nodeSpec).advertiseAddr().or(() -> defaultAddress(context, host));
+        Optional<String> expected =
+                NodeSpec.of(nodeSpec).advertiseAddr().known().or(() -> defaultAddress(context, host));
         if (advertised.isEmpty() || expected.equals(Optional.of(advertised))) {
             return false;
         }

@@ -38,9 +38,10 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     public static NodeAddresses resolve(ReadContext context, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         NodeSpec spec = NodeSpec.of(nodeSpec);
-        Optional<String> listen = spec.listenAddr();
-        Optional<String> dataPath = spec.dataPathAddr();
-        String advertise = AdvertiseAddress.resolve(context, host, spec.advertiseAddr());
+        Optional<String> listen = spec.listenAddr().known();
+        Optional<String> dataPath = spec.dataPathAddr().known();
+        String advertise =
+                AdvertiseAddress.resolve(context, host, spec.advertiseAddr().known());
         if (listen.isEmpty() && dataPath.isEmpty()) {
             return new NodeAddresses(DEFAULT_LISTEN_ADDRESS, advertise, Optional.empty());
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value;
@@ -13,9 +15,9 @@ import io.skep.swarm.engineapi.ApiVersion;
  */
 public record NodeEngine(
         @Default("true") boolean running,
-        String version,
+        MaybeKnown<String> version,
         String apiVersion,
-        Entries options,
+        PartlyKnown<Entries> options,
         Value tls,
         String heldBack) {
     private static final SpecReader<NodeEngine> READER = SpecReader.of(NodeEngine.class);

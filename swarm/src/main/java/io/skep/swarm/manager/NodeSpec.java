@@ -7,28 +7,29 @@ import static io.skep.plans.schema.Attribute.required;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
  * The settings of a node: those in its host's {@code swarm} block, or those that a refresh observed.
  *
- * @param role {@link #MANAGER} or {@link #WORKER}; empty if there is no such node
+ * @param role {@link #MANAGER} or {@link #WORKER}; unset if there is no such node
  */
 public record NodeSpec(
-        String role,
-        SortedMap<String, String> labels,
-        String availability,
-        Optional<String> advertiseAddr,
-        Optional<String> listenAddr,
-        Optional<String> dataPathAddr,
-        boolean exclusive) {
+        MaybeKnown<String> role,
+        PartlyKnown<SortedMap<String, String>> labels,
+        MaybeKnown<String> availability,
+        MaybeKnown<String> advertiseAddr,
+        MaybeKnown<String> listenAddr,
+        MaybeKnown<String> dataPathAddr,
+        MaybeKnown<Boolean> exclusive) {
     public static final String MANAGER = "manager";
     public static final String WORKER = "worker";
 
@@ -64,6 +65,15 @@ public record NodeSpec(
 
     private static final SpecReader<NodeSpec> READER = SpecReader.of(NodeSpec.class, SCHEMA);
 
+    /** The fields of a block that decide which steps there are, so that they must be known. */
+    public record DecidingFields(String role, boolean exclusive) {
+        private static final SpecReader<DecidingFields> READER = SpecReader.of(DecidingFields.class, SCHEMA);
+
+        public static DecidingFields of(Entries block) {
+            return READER.read(block);
+        }
+    }
+
     public static NodeSpec of(Entries spec) {
         return READER.read(spec);
     }
@@ -81,19 +91,23 @@ public record NodeSpec(
     }
 
     public boolean isManager() {
-        return role.equals(MANAGER);
+        return role.is(MANAGER);
     }
 
     /** Returns whether the node sets any of the addresses with which it joins. */
     public boolean hasAddress() {
-        return advertiseAddr.isPresent() || listenAddr.isPresent() || dataPathAddr.isPresent();
+        return advertiseAddr.known().isPresent()
+                || listenAddr.known().isPresent()
+                || dataPathAddr.known().isPresent();
     }
 
+    /** Returns whether the node takes tasks, or may turn out to. */
     public boolean isActive() {
-        return availability.equals("active");
+        return availability.mayBe("active");
     }
 
+    /** Returns whether the node is known to be drained. No plan drains a node for a value that may turn out otherwise. */
     public boolean isDrained() {
-        return availability.equals("drain");
+        return availability.is("drain");
     }
 }

@@ -1,6 +1,8 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
@@ -21,10 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param auxAddresses reserved addresses by name. Engines store them, but swarms do not.
  */
 record AddressPool(
-        Optional<String> subnet,
-        Optional<String> gateway,
-        Optional<String> ipRange,
-        Map<String, String> auxAddresses,
+        MaybeKnown<String> subnet,
+        MaybeKnown<String> gateway,
+        MaybeKnown<String> ipRange,
+        PartlyKnown<Map<String, String>> auxAddresses,
         @Named("subnet") Value rawSubnet) {
     static final String BLOCK = "pool";
     static final String AUX_ADDRESSES = "aux_addresses";
@@ -49,14 +51,14 @@ record AddressPool(
     }
 
     Optional<Cidr> cidr() {
-        return subnet.flatMap(Cidr::parse);
+        return subnet.known().flatMap(Cidr::parse);
     }
 
     /** Returns the body with a single {@code pool} block rewritten as the equivalent top-level attributes. */
     static Entries normalize(Entries body) {
         NetworkSpec spec = NetworkSpec.of(body);
         Entries normalized = body;
-        if (spec.poolBlocks().size() == 1 && spec.subnet().isEmpty()) {
+        if (spec.poolBlocks().size() == 1 && !spec.subnet().isSet()) {
             for (String key : KEYS) {
                 normalized = normalized.with(key, spec.poolBlocks().getFirst().get(key));
             }
@@ -67,16 +69,19 @@ record AddressPool(
     /** Writes the IPAM settings of a spec into a request that creates a network. */
     static void writeIpam(Entries spec, ObjectNode request) {
         ObjectNode ipam = request.putObject("IPAM")
-                .put("Driver", NetworkSpec.of(spec).ipamDriver().orElse("default"));
+                .put("Driver", NetworkSpec.of(spec).ipamDriver().known().orElse("default"));
         new DocumentWriter(spec, ipam).map("ipam_options", "Options");
         for (AddressPool pool : of(spec)) {
             ObjectNode document = ipam.withArray("Config").addObject();
-            pool.subnet.ifPresent(text -> document.put("Subnet", text));
-            pool.gateway.ifPresent(text -> document.put("Gateway", text));
+            pool.subnet.known().ifPresent(text -> document.put("Subnet", text));
+            pool.gateway.known().ifPresent(text -> document.put("Gateway", text));
             // Some engines refuse a range with host bits, and the others ignore those bits.
-            pool.ipRange.ifPresent(text -> document.put(
-                    "IPRange", Cidr.parse(text).map(Cidr::toCompressedString).orElse(text)));
-            DocumentWriter.putMap(document, "AuxiliaryAddresses", pool.auxAddresses);
+            pool.ipRange
+                    .known()
+                    .ifPresent(text -> document.put(
+                            "IPRange",
+                            Cidr.parse(text).map(Cidr::toCompressedString).orElse(text)));
+            DocumentWriter.putMap(document, "AuxiliaryAddresses", pool.auxAddresses.known());
         }
     }
 
@@ -89,10 +94,12 @@ record AddressPool(
         JsonNode copy = network.deepCopy();
         for (JsonNode document : copy.at("/IPAM/Config")) {
             for (AddressPool pool : of(spec)) {
-                pool.subnet.ifPresent(text -> respell(document, "Subnet", text));
-                pool.gateway.ifPresent(text -> respell(document, "Gateway", text));
-                pool.ipRange.ifPresent(text -> respell(document, "IPRange", text));
-                pool.auxAddresses.forEach((name, text) -> respell(document.path("AuxiliaryAddresses"), name, text));
+                pool.subnet.known().ifPresent(text -> respell(document, "Subnet", text));
+                pool.gateway.known().ifPresent(text -> respell(document, "Gateway", text));
+                pool.ipRange.known().ifPresent(text -> respell(document, "IPRange", text));
+                pool.auxAddresses
+                        .known()
+                        .forEach((name, text) -> respell(document.path("AuxiliaryAddresses"), name, text));
             }
         }
         if (copy.at("/IPAM/Config") instanceof ArrayNode documents) {

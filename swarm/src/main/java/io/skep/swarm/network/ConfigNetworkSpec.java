@@ -6,6 +6,8 @@ import static io.skep.plans.schema.Attribute.optional;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -13,13 +15,12 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The spec of the {@code config_network} block. Only {@code hosts} can be updated in place. Every other attribute
  * forces replacement.
  */
-record ConfigNetworkSpec(@Named("hosts") List<String> hostReferences, Optional<String> name) {
+record ConfigNetworkSpec(@Named("hosts") PartlyKnown<List<String>> hostReferences, MaybeKnown<String> name) {
 
     static final String HOSTS = "hosts";
 
@@ -33,9 +34,10 @@ record ConfigNetworkSpec(@Named("hosts") List<String> hostReferences, Optional<S
 
     static final Schema SCHEMA = Schema.of(
                     optional(
-                            HOSTS,
-                            new Type.ListOf(new Type.Reference(Kinds.HOST), false),
-                            "The hosts on which to create this network. Default: every node."),
+                                    HOSTS,
+                                    new Type.ListOf(new Type.Reference(Kinds.HOST), false),
+                                    "The hosts on which to create this network. Default: every node.")
+                            .neededToPlan(),
                     optional(
                                     "name",
                                     TEXT,
@@ -68,11 +70,11 @@ record ConfigNetworkSpec(@Named("hosts") List<String> hostReferences, Optional<S
     }
 
     String dockerName(Address address) {
-        return name.orElseGet(() -> ObjectNames.dockerName(address));
+        return name.known().orElseGet(() -> ObjectNames.dockerName(address));
     }
 
     List<Address> hosts() {
-        return hostReferences.stream()
+        return hostReferences.known().stream()
                 .map(text -> Address.parseReference(Kinds.HOST, text))
                 .toList();
     }

@@ -45,10 +45,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
     /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
-                new ConfigNetworkType(),
-                _ -> List.of(),
-                new NetworkValidator().andThen(block -> block.requireKnown(ConfigNetworkSpec.HOSTS)),
-                AddressPool::normalize);
+                new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPool::normalize);
     }
 
     @Override

@@ -82,7 +82,8 @@ public final class ConfigNetworks {
     }
 
     private static Resource withConfigDependencies(Resource network, List<Resource> configNetworks) {
-        Optional<String> configFrom = NetworkSpec.of(network.spec()).configFrom();
+        Optional<String> configFrom =
+                NetworkSpec.of(network.spec()).configFrom().known();
         TreeSet<Address> dependencies = new TreeSet<>(network.dependencies());
         configNetworks.stream()
                 .filter(configNetwork -> configFrom

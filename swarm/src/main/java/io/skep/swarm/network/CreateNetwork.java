@@ -45,7 +45,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        if (NetworkSpec.of(desired).ingress()) {
+        if (NetworkSpec.of(desired).ingress().is(true)) {
             removeDefaultIngress(context);
         }
         return Managers.execute(context, manager -> create(manager, context, desired));
@@ -67,7 +67,7 @@ public record CreateNetwork(Address address, Entries spec) implements ObjectStep
                 manager.host() + ": network " + dockerName() + " was not found after it was created", true));
         // No other tool can have created it, because skep refuses to apply a plan if an unmanaged network has the name.
         boolean isOwnUnlabeled = network.cannotBeLabeled()
-                && NetworkSpec.of(desired).configFrom().equals(Optional.of(network.configFrom()));
+                && NetworkSpec.of(desired).configFrom().is(network.configFrom());
         Optional<String> foreignReason =
                 isOwnUnlabeled ? Optional.empty() : Networks.foreignReason(context, address, stored, network);
         if (foreignReason.isPresent()) {

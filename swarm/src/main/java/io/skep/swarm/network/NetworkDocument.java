@@ -33,11 +33,11 @@ final class NetworkDocument {
     static Entries normalize(Entries body) {
         Entries normalized = AddressPool.normalize(body);
         NetworkSpec spec = NetworkSpec.of(body);
-        String mtu = spec.options().getOrDefault(NetworkValidator.MTU_OPTION, "");
+        String mtu = spec.options().known().getOrDefault(NetworkValidator.MTU_OPTION, "");
         return mtu.matches("\\d{1,9}")
                 ? normalized
                         .with("mtu", Values.number(Integer.parseInt(mtu)))
-                        .with("options", spec.rawOptions().with(NetworkValidator.MTU_OPTION, Value.NOTHING))
+                        .with("options", spec.rawOptions().known().with(NetworkValidator.MTU_OPTION, Value.NOTHING))
                 : normalized;
     }
 
@@ -57,15 +57,16 @@ final class NetworkDocument {
             // Only the overlay driver defaults to swarm scope.
             document.put("Scope", "swarm");
         }
-        if (network.configFrom().isPresent()) {
+        if (network.configFrom().known().isPresent()) {
             // The engine rejects all other settings on such a network, including the ownership labels.
-            document.putObject("ConfigFrom").put("Network", network.configFrom().get());
+            document.putObject("ConfigFrom")
+                    .put("Network", network.configFrom().known().get());
             return document;
         }
         AddressPool.writeIpam(spec, document);
-        TreeMap<String, String> options = new TreeMap<>(network.options());
-        network.mtu().ifPresent(mtu -> options.put(NetworkValidator.MTU_OPTION, mtu.toString()));
-        if (network.encrypted()) {
+        TreeMap<String, String> options = new TreeMap<>(network.options().known());
+        network.mtu().known().ifPresent(mtu -> options.put(NetworkValidator.MTU_OPTION, mtu.toString()));
+        if (network.encrypted().is(true)) {
             options.put(ENCRYPTED, "");
         }
         DocumentWriter.putMap(document, "Options", options);

@@ -45,7 +45,8 @@ public final class NetworkImporter {
         Entries body = NON_DEFAULT_VALUES.filter(NetworkSpec.SCHEMA, observed);
         Optional<AddressPool> only =
                 Optional.of(AddressPool.of(body)).filter(all -> all.size() == 1).map(List::getFirst);
-        if (only.flatMap(NetworkImporter::defaultGateway).equals(only.flatMap(AddressPool::gateway))) {
+        if (only.flatMap(NetworkImporter::defaultGateway)
+                .equals(only.flatMap(pool -> pool.gateway().known()))) {
             body = body.with("gateway", Value.NOTHING);
         }
         if (network.labels().has(StackNames.NAMESPACE_LABEL) && isAllocated(body, cluster)) {
@@ -66,6 +67,7 @@ public final class NetworkImporter {
         return Stream.of("gateway", "ip_range", "pool").allMatch(key -> body.get(key) instanceof Value.Nothing)
                 && NetworkSpec.of(body)
                         .subnet()
+                        .known()
                         .flatMap(Cidr::parse)
                         .filter(subnet -> subnet.prefixLength() == cluster.subnetSize())
                         .filter(subnet -> cluster.addressPools().stream()

@@ -5,6 +5,8 @@ import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -14,27 +16,24 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * The fields of a network, except for its address pools, which {@link AddressPool} reads. A field that is unknown until
- * apply has its default. A {@code raw} component holds a field as it is.
- */
+ * The fields of a network, except for its address pools, which {@link AddressPool} reads. */
 public record NetworkSpec(
-        String driver,
-        Optional<String> subnet,
-        Optional<String> ipamDriver,
-        Map<String, String> options,
-        Optional<Long> mtu,
-        boolean attachable,
-        boolean internal,
-        boolean encrypted,
-        boolean ipv6,
-        boolean ingress,
-        Optional<String> configFrom,
-        @Named("driver") Value rawDriver,
-        @Named("options") Entries rawOptions,
-        @Named("config_from") Value rawConfigFrom,
+        MaybeKnown<String> driver,
+        MaybeKnown<String> subnet,
+        MaybeKnown<String> ipamDriver,
+        PartlyKnown<Map<String, String>> options,
+        MaybeKnown<Long> mtu,
+        MaybeKnown<Boolean> attachable,
+        MaybeKnown<Boolean> internal,
+        MaybeKnown<Boolean> encrypted,
+        MaybeKnown<Boolean> ipv6,
+        MaybeKnown<Boolean> ingress,
+        MaybeKnown<String> configFrom,
+
+        @Named("options") PartlyKnown<Entries> rawOptions,
+
         @Named("pool") List<Entries> poolBlocks) {
 
     private static final Type TEXT = new Type.Text();
@@ -84,22 +83,22 @@ public record NetworkSpec(
 
     /** Returns whether the driver is {@code overlay}, or may turn out to be. */
     public boolean isOverlay() {
-        return driver.equals("overlay");
+        return driver.mayBe("overlay");
     }
 
     /** Returns whether the driver is known to be {@code overlay}. */
     boolean isKnownOverlay() {
-        return isOverlay() && Values.revealed(rawDriver) instanceof Value.Text;
+        return driver.is("overlay");
     }
 
     /** Returns whether {@code config_from} is set, even if its value is not known yet. */
     public boolean usesConfigFrom() {
-        return !(rawConfigFrom instanceof Value.Nothing);
+        return configFrom.isSet();
     }
 
     /** For a driver that is local to each node, a swarm keeps only the driver's name (see Allocate in moby's cnmallocator). */
     boolean dropsSettings() {
-        return SwarmNetwork.NODE_LOCAL_DRIVERS.contains(driver) && !usesConfigFrom();
+        return SwarmNetwork.NODE_LOCAL_DRIVERS.stream().anyMatch(driver::is) && !usesConfigFrom();
     }
 
     private static Attribute flag(String name, String description) {

@@ -78,7 +78,7 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
                                 "ipam_driver",
                                 "ipam_options")
                         .with("driver", Values.text("overlay"));
-        if (network.encrypted()) {
+        if (network.encrypted().is(true)) {
             copy.note("Overlay traffic is not encrypted, because that depends on this machine's kernel.");
             return overlay.with("encrypted", Values.bool(false));
         }
@@ -105,8 +105,9 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     protected Entries values(EngineReader manager, ReadContext context, RefreshTarget target, SwarmNetwork network) {
         Entries desired = target.desired().orElse(target.spec());
         // While such a network has a task on the manager, Docker Engine 29 shows the subnet that this node has picked.
-        boolean nodesPickIpv6 =
-                NetworkSpec.of(desired).ipv6() && !AddressPool.hasIpv6(desired) && !AddressPool.hasIpv6(target.spec());
+        boolean nodesPickIpv6 = NetworkSpec.of(desired).ipv6().is(true)
+                && !AddressPool.hasIpv6(desired)
+                && !AddressPool.hasIpv6(target.spec());
         JsonNode json = nodesPickIpv6 ? AddressPool.withoutIpv6(network.json()) : network.json();
         Entries observed = NetworkDocument.observedValues(
                 AddressPool.spelledAs(desired, AddressPool.spelledAs(target.spec(), json)));
@@ -163,7 +164,7 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     @Override
     public Optional<String> coexistenceConflict(Address address, Entries before, Entries after) {
         List<NetworkSpec> both = List.of(NetworkSpec.of(before), NetworkSpec.of(after));
-        if (both.stream().anyMatch(NetworkSpec::ingress)) {
+        if (both.stream().anyMatch(network -> network.ingress().is(true))) {
             return Optional.of("a swarm can have only one ingress network");
         }
         if (both.stream().anyMatch(NetworkSpec::usesConfigFrom)) {
@@ -186,7 +187,7 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
     public Coupling coupling(Resource resource, Address dependency) {
         return Coupling.replacedIf(dependency.equals(Cluster.ADDRESS)
                 || (dependency.is(ConfigNetworkType.KIND)
-                        && NetworkSpec.of(resource.spec()).configFrom().isPresent()));
+                        && NetworkSpec.of(resource.spec()).configFrom().known().isPresent()));
     }
 
     @Override
@@ -221,9 +222,9 @@ public final class NetworkType extends SwarmObjectType<SwarmNetwork> implements 
             // to move to.
             return List.of(new RemoveDeposedNetwork(address));
         }
-        boolean wasIngress = NetworkSpec.of(delete.before()).ingress();
+        boolean wasIngress = NetworkSpec.of(delete.before()).ingress().is(true);
         boolean replacedByIngress = context.change(address) instanceof Change.Replace replace
-                && NetworkSpec.of(replace.after()).ingress();
+                && NetworkSpec.of(replace.after()).ingress().is(true);
         return wasIngress && !replacedByIngress
                 ? List.of(new RemoveNetwork(address), new RestoreIngress(address))
                 : List.of(new RemoveNetwork(address));

@@ -44,7 +44,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Entries body = block.body();
         NetworkSpec spec = NetworkSpec.of(body);
         boolean hasPoolBlocks = !spec.poolBlocks().isEmpty();
-        if (hasPoolBlocks && spec.subnet().isPresent()) {
+        if (hasPoolBlocks && spec.subnet().isSet()) {
             reportError(
                     block,
                     "subnet",
@@ -88,7 +88,8 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                     .add(Diagnostic.warning(
                                     "Network settings have no effect",
                                     block.address() + " sets " + String.join(", ", dropped)
-                                            + ", which a swarm drops from a " + spec.driver()
+                                            + ", which a swarm drops from a "
+                                            + spec.driver().get()
                                             + " network.",
                                     block.range())
                             .withHint("Move the settings to a config_network block, and name it in config_from."));
@@ -118,7 +119,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     }
 
     private static void validatePool(EvaluatedBlock block, String pathPrefix, AddressPool pool) {
-        Optional<String> subnet = pool.subnet();
+        Optional<String> subnet = pool.subnet().known();
         Optional<Cidr> cidr = pool.cidr();
         if (subnet.isPresent() && cidr.isEmpty()) {
             reportError(
@@ -134,9 +135,10 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                     "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use "
                             + cidr.get() + ".");
         }
-        pool.gateway().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "gateway", text));
-        pool.ipRange().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "ip_range", text));
+        pool.gateway().known().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "gateway", text));
+        pool.ipRange().known().ifPresent(text -> validateWithinSubnet(block, pathPrefix, pool, "ip_range", text));
         pool.auxAddresses()
+                .known()
                 .values()
                 .forEach(text -> validateWithinSubnet(block, pathPrefix, pool, AddressPool.AUX_ADDRESSES, text));
     }
@@ -155,7 +157,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                     block,
                     pathPrefix + key,
                     "has an invalid " + key + " \"" + text + "\". Use " + expectedFormat + ".");
-        } else if (pool.rawSubnet() instanceof Value.Nothing) {
+        } else if (!pool.subnet().isSet()) {
             reportError(block, pathPrefix + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
         } else if (subnet.isPresent() && !subnet.get().contains(parsed.get())) {
             reportError(
@@ -168,11 +170,8 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     private static void validateIpv6(
             EvaluatedBlock block, NetworkSpec spec, List<Cidr> subnets, boolean allSubnetsKnown) {
         boolean hasIpv6Subnet = subnets.stream().anyMatch(Cidr::isIpv6);
-        if (hasIpv6Subnet) {
-            block.requireKnown("ipv6");
-        }
 
-        if (spec.ipv6() && !hasIpv6Subnet && allSubnetsKnown) {
+        if (spec.ipv6().is(true) && !hasIpv6Subnet && allSubnetsKnown) {
             block.diagnostics()
                     .add(Diagnostic.warning(
                                     "Network has no IPv6 subnet",
@@ -182,36 +181,36 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                                     block.range())
                             .withHint("Remove ipv6 unless the tasks need it. Before Docker Engine 27, you can"
                                     + " instead add pool { subnet = \"fd00:7::/64\" }."));
-        } else if (hasIpv6Subnet && !spec.ipv6()) {
+        } else if (hasIpv6Subnet && !spec.ipv6().require().orElse(false)) {
             reportError(block, AddressPool.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }
     }
 
     private static void validateMtu(EvaluatedBlock block, NetworkSpec spec) {
-        int minimum = spec.ipv6() ? MIN_IPV6_MTU : MIN_MTU;
+        int minimum = spec.ipv6().is(true) ? MIN_IPV6_MTU : MIN_MTU;
         spec.mtu()
+                .known()
                 .filter(mtu -> mtu < minimum || mtu > MAX_MTU)
                 .ifPresent(mtu -> reportError(
                         block,
                         "mtu",
                         "has an mtu of " + mtu + ". It must be between " + minimum + " and " + MAX_MTU + "."));
-        if (spec.mtu().isPresent() && spec.options().containsKey(MTU_OPTION)) {
+        if (spec.mtu().known().isPresent() && spec.options().known().containsKey(MTU_OPTION)) {
             reportError(block, "mtu", "sets both mtu and the option " + MTU_OPTION + ". Remove the option.");
         }
     }
 
     private static void validateIngress(EvaluatedBlock block, NetworkSpec spec) {
-        if (!spec.ingress()) {
+        if (!spec.ingress().is(true)) {
             return;
         }
-        block.requireKnown("driver");
-        if (!spec.isKnownOverlay()) {
+        if (!spec.driver().get().equals("overlay")) {
             reportError(block, "driver", "is an ingress network, which requires the overlay driver.");
         }
-        if (spec.attachable()) {
+        if (spec.attachable().is(true)) {
             reportError(block, "attachable", "is an ingress network and cannot be attachable.");
         }
-        if (spec.internal()) {
+        if (spec.internal().is(true)) {
             reportError(block, "internal", "is an ingress network and cannot be internal.");
         }
     }

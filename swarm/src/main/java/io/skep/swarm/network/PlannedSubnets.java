@@ -24,7 +24,8 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
     public static Optional<PlannedSubnets> of(PlanContext context, Address network) {
         Entries spec = context.spec(network).orElse(Entries.NONE);
         NetworkSpec settings = NetworkSpec.of(spec);
-        if (!settings.isOverlay() || !settings.ipamDriver().orElse("default").equals("default")) {
+        if (!settings.isOverlay()
+                || !settings.ipamDriver().known().orElse("default").equals("default")) {
             return Optional.empty();
         }
         List<AddressPool> pools = AddressPool.of(spec);
@@ -37,8 +38,8 @@ public record PlannedSubnets(boolean explicit, List<Cidr> subnets, long usableAd
         for (AddressPool pool : pools) {
             Optional<Cidr> subnet = pool.cidr().filter(cidr -> !cidr.isIpv6());
             if (subnet.isPresent()) {
-                usableAddresses +=
-                        countAddresses(pool.ipRange().flatMap(Cidr::parse).orElse(subnet.get()), subnet.get());
+                usableAddresses += countAddresses(
+                        pool.ipRange().known().flatMap(Cidr::parse).orElse(subnet.get()), subnet.get());
             }
         }
 

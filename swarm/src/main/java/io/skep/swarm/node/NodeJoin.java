@@ -146,7 +146,7 @@ record NodeJoin(Address address, Entries desired, PlanContext context) {
 
     /** Returns the step that rotates the join tokens if this node joins last and the swarm's spec requests it. */
     private List<Step> stepsAfterLastJoin() {
-        boolean joinsLast = SwarmSpec.desired(context).rotateAfterJoin()
+        boolean joinsLast = SwarmSpec.desired(context).rotateAfterJoin().mayBe(true)
                 && context.desiredAddresses(Kinds.NODE).tailSet(address).stream()
                         .noneMatch(other -> !other.equals(address) && joins(context, other));
         return joinsLast ? List.of(new RotateJoinTokens(address)) : List.of();

@@ -125,7 +125,7 @@ record NodeUpdate(Change.Update change, PlanContext context) {
             steps.addAll(engineChecks);
         }
         NodeSpec before = NodeSpec.of(change.before());
-        if (NodeSpec.of(after).isManager() && before.role().equals(NodeSpec.WORKER)) {
+        if (NodeSpec.of(after).isManager() && before.role().is(NodeSpec.WORKER)) {
             steps.add(new PromoteNode(address));
         } else if (isDemotion() && !isDemotedBeforeEngineChange(address, context)) {
             steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));

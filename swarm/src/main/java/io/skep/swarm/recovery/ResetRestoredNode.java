@@ -43,8 +43,8 @@ public record ResetRestoredNode(Address address, Entries spec) implements Cluste
         String id = Membership.ofManager(engine).nodeId();
         NodeSpec desired = NodeSpec.of(context.resolve(spec));
         engine.updateNode(id, current -> {
-            desired.labels().forEach(current.putObject("Labels")::put);
-            return current.put("Availability", desired.availability());
+            desired.labels().require().forEach(current.putObject("Labels")::put);
+            return current.put("Availability", desired.availability().get());
         });
         context.sleep(WITHDRAWAL_TIME);
         String dataRoot = engine.info().dataRoot();

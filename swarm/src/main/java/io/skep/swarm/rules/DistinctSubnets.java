@@ -61,7 +61,7 @@ public final class DistinctSubnets implements PlanCheck {
      * another network that is created first.
      */
     private static List<Diagnostic> checkDefaultPools(PlanContext context, List<NetworkSubnet> networkSubnets) {
-        List<Cidr> pools = SwarmSpec.desired(context).defaultAddrPool().stream()
+        List<Cidr> pools = SwarmSpec.desired(context).defaultAddrPool().known().stream()
                 .flatMap(text -> Cidr.parse(text).stream())
                 .toList();
         List<Diagnostic> diagnostics = new ArrayList<>();

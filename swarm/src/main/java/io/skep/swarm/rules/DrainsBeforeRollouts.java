@@ -60,7 +60,7 @@ public final class DrainsBeforeRollouts implements OrderRule {
 
     /** A plan pins every new image that no archive can contain. */
     private static boolean mayBePreloaded(Entries service, PlanContext context) {
-        return !ServiceSpec.of(service).image().contains("@")
+        return !ServiceSpec.of(service).image().known().orElse("").contains("@")
                 && context.desiredAddresses(Kinds.ENGINE).stream()
                         .flatMap(engine -> context.spec(engine).stream())
                         .anyMatch(engine -> Stream.of("preload", "bundle")
@@ -69,6 +69,7 @@ public final class DrainsBeforeRollouts implements OrderRule {
     }
 
     private static boolean hasLocalImage(Entries service) {
-        return ImageType.isUsedBy(service) || ServiceSpec.of(service).resolveImage() == ImagePolicy.NEVER;
+        return ImageType.isUsedBy(service)
+                || ServiceSpec.of(service).resolveImage().mayBe(ImagePolicy.NEVER);
     }
 }

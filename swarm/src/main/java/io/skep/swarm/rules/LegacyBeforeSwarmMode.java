@@ -97,7 +97,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         List<Diagnostic> diagnostics = new ArrayList<>();
         for (Address node : context.desiredAddresses(Kinds.NODE)) {
             Address engine = node.engine();
-            Entries options = desiredEngine(context, node).options();
+            Entries options = desiredEngine(context, node).options().known();
             List<String> configuredOptions = STORE_OPTIONS.stream()
                     .filter(name -> options.entries().containsKey(name))
                     .toList();

@@ -75,7 +75,7 @@ public final class ProtectIngress implements OrderRule {
     }
 
     static boolean isIngress(Entries network) {
-        return NetworkSpec.of(network).ingress();
+        return NetworkSpec.of(network).ingress().is(true);
     }
 
     static boolean publishesThroughIngress(Entries service) {

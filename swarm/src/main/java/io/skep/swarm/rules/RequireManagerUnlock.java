@@ -29,7 +29,8 @@ public final class RequireManagerUnlock implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        boolean autolockConfigured = SwarmSpec.desired(context).autolock().isPresent();
+        boolean autolockConfigured =
+                SwarmSpec.desired(context).autolock().known().isPresent();
         if (!Autolock.isEnabled(context) && !(autolockConfigured && Autolock.mayBeEnabled(context))) {
             return List.of();
         }

@@ -67,7 +67,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
         List<Long> capacities = swarm.capacities(
                 new Placement(placement.constraints(), placement.platforms(), placement.maxPerNode(), claim));
         boolean global = spec.mode().isGlobal();
-        long tasks = global ? capacities.size() : spec.replicas();
+        long tasks = global ? capacities.size() : spec.knownReplicas().orElse(1L);
         if (tasks == 0
                 || capacities.isEmpty()
                 || tasks + surplus + (startsUpdate ? 1 : 0)

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.SwarmSpec;
 import io.skep.swarm.network.PlannedSubnets;
@@ -72,11 +73,15 @@ public final class SubnetCapacity implements PlanCheck {
 
     private static Optional<Diagnostic> checkCapacity(
             PlanContext context, String network, PlannedSubnets subnets, AddressDemand demand, long loadBalancers) {
-        long prefixLength = SwarmSpec.desired(context).subnetSize();
+        MaybeKnown<Long> subnetSize = SwarmSpec.desired(context).subnetSize();
         boolean subnetKnown = subnets.usableAddresses() > 0;
         if (!subnetKnown && !subnets.subnets().isEmpty()) {
             return Optional.empty(); // An IPv6 subnet is always large enough.
         }
+        if (!subnetKnown && subnetSize.isUnknown()) {
+            return Optional.empty();
+        }
+        long prefixLength = subnetSize.known().orElse(0L);
         long capacity = subnetKnown ? subnets.usableAddresses() : usableAddresses(prefixLength);
         long needed = demand.tasks() + demand.surge() + demand.virtualIps() + loadBalancers + 1;
         if (needed * 4 < capacity * 3) {
@@ -123,13 +128,14 @@ public final class SubnetCapacity implements PlanCheck {
         /** Returns the demand of a service in a swarm with the given number of nodes. */
         static AddressDemand of(Entries values, long nodeCount) {
             ServiceSpec spec = ServiceSpec.of(values);
-            long tasks = spec.replicas();
+            // The demand is a lower bound, because exceeding a subnet refuses the plan.
+            long tasks = spec.knownReplicas().orElse(1L);
             if (spec.mode().isGlobal()) {
                 tasks = spec.constraints().isEmpty() ? nodeCount : 0;
             } else if (spec.mode().isJob()) {
-                tasks = Math.min(tasks, spec.maxConcurrent().orElse(tasks));
+                tasks = Math.min(tasks, spec.maxConcurrent().known().orElse(tasks));
             }
-            long parallelism = spec.update().parallelism();
+            long parallelism = spec.update().parallelism().known().orElse(1L);
             long surge = parallelism == 0 ? tasks : Math.min(parallelism, tasks);
             return new AddressDemand(tasks, spec.update().startsFirst() ? surge : 0, spec.hasVirtualIp() ? 1 : 0);
         }

@@ -127,7 +127,7 @@ public final class TeardownOrder implements OrderRule {
                         && context.change(address) instanceof Change.Delete delete
                         && ServiceSpec.of(delete.before()).mounts().stream()
                                 .anyMatch(mount -> !mount.type().equals("tmpfs")
-                                        && (!mount.readOnly()
+                                        && (!mount.readOnly().is(true)
                                                 || mount.type().equals("volume")
                                                 || mount.isClusterVolume())));
     }

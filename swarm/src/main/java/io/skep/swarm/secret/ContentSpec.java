@@ -7,6 +7,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -19,17 +20,16 @@ import io.skep.swarm.document.ObjectNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The spec of a secret or config. A {@code raw} component holds a field as it is, to tell whether it is sensitive. */
 record ContentSpec(
-        Optional<String> value,
-        Optional<String> base64,
-        Optional<String> template,
-        boolean unknown,
+        MaybeKnown<String> value,
+        MaybeKnown<String> base64,
+        MaybeKnown<String> template,
+        MaybeKnown<Boolean> unknown,
         Entries driver,
         @Named("base64") Value rawBase64,
         @Named("labels") Value rawLabels) {

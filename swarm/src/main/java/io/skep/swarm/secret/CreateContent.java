@@ -29,7 +29,7 @@ public record CreateContent(Address address, Entries spec) implements ObjectStep
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        if (ContentSpec.of(desired).unknown()) {
+        if (ContentSpec.of(desired).unknown().is(true)) {
             throw new UserError(
                     address + " has unknown = true and does not exist in the swarm, so skep has no content to create it"
                             + " from. Set its value instead, or adopt an existing object with an import block");
@@ -61,14 +61,17 @@ public record CreateContent(Address address, Entries spec) implements ObjectStep
                     .text("name", "Name")
                     .map("options", "Options");
         }
-        content.template().ifPresent(driver -> document.putObject("Templating").put("Name", driver));
+        content.template()
+                .require()
+                .ifPresent(driver -> document.putObject("Templating").put("Name", driver));
         return document;
     }
 
     private String encodeData(ContentSpec content) {
         byte[] bytes = content.base64()
+                .require()
                 .map(text -> Base64.getDecoder().decode(text.strip()))
-                .orElseGet(() -> content.value().orElse("").getBytes(StandardCharsets.UTF_8));
+                .orElseGet(() -> content.value().require().orElse("").getBytes(StandardCharsets.UTF_8));
         ContentKind kind = ContentKind.of(address);
         if (bytes.length == 0 || bytes.length > kind.maxBytes()) {
             throw new UserError("%s contains %,d bytes, but a %s must contain 1 to %,d bytes"

@@ -90,8 +90,9 @@ public record SwarmContent(JsonNode json) implements SwarmObject {
     Entries withActualContent(Entries values) {
         ContentSpec spec = ContentSpec.of(values);
         Optional<String> configured = spec.value()
+                .known()
                 .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
-                .or(() -> spec.base64().map(String::strip));
+                .or(() -> spec.base64().known().map(String::strip));
         return data().isEmpty() || configured.equals(Optional.of(data())) ? values : withData(values);
     }
 

@@ -31,9 +31,16 @@ public record CheckServiceImage(Address address, Entries spec) implements Object
         return after.plainImage()
                 .map(ImageName::new)
                 .filter(image -> !image.isBuilt()
+                        && !after.resolveImage().isUnknown()
+                        && !after.registryAuth().isUnknown()
                         && after.resolveImage()
+                                .get()
                                 .shouldResolveOnApply(
-                                        image, ServiceSpec.of(replace.before()).image()))
+                                        image,
+                                        ServiceSpec.of(replace.before())
+                                                .image()
+                                                .known()
+                                                .orElse("")))
                 .map(_ -> new CheckServiceImage(replace.address(), new Entries(known)));
     }
 

@@ -88,7 +88,7 @@ final class IgnoredFields {
         return context
                 .survey(SwarmSurvey.class)
                 .filter(_ -> context.lifecycle(address).ignores("image")
-                        || ServiceSpec.of(create.after()).resolveImage() != ImagePolicy.NEVER)
+                        || !ServiceSpec.of(create.after()).resolveImage().is(ImagePolicy.NEVER))
                 .stream()
                 .flatMap(survey -> survey.services().stream())
                 .filter(service -> service.name().equals(ObjectNames.dockerName(address)))

@@ -30,18 +30,21 @@ import java.util.Optional;
 /**
  * Resolves a service's image to a digest during planning, so that the plan names the exact image. Also checks that the
  * eligible nodes can run the image. If no manager is available yet, the image is resolved during apply instead.
- * The same holds while an archive that may contain the image has yet to be built. No registry is asked about an image
+ * The same holds while {@code resolve_image} or {@code registry_auth} is unknown, or an archive that may contain the image has
+ * yet to be built. No registry is asked about an image
  * that skep builds or preloads, and a service whose image name is unchanged keeps its digest.
  */
 record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) {
 
     PinnedSpec pin(Observed observed) throws InterruptedException {
         ServiceSpec spec = ServiceSpec.of(desired.spec());
-        ImageName image = new ImageName(spec.image());
-        if (spec.plainImage().isEmpty() || image.isBuilt()) {
+        ImageName image = new ImageName(spec.image().known().orElse(""));
+        boolean mayAsk =
+                !spec.resolveImage().isUnknown() && !spec.registryAuth().isUnknown();
+        if (spec.plainImage().isEmpty() || image.isBuilt() || !mayAsk) {
             return PinnedSpec.NONE;
         }
-        ImagePolicy policy = spec.resolveImage();
+        ImagePolicy policy = spec.resolveImage().get();
         Optional<ImageName> priorImage =
                 target.stored().flatMap(ImagePinner::imageOf).map(stored -> priorImage(stored, image, observed));
         boolean unchanged = priorImage.filter(prior -> isNamed(prior, image)).isPresent();
@@ -72,7 +75,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     private static Optional<ImageName> imageOf(Entries service) {
-        return Optional.of(ServiceSpec.of(service).image())
+        return ServiceSpec.of(service)
+                .image()
+                .known()
                 .filter(text -> !text.isEmpty())
                 .map(ImageName::new);
     }
@@ -109,7 +114,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     private RegistryAuth auth(ImageName image, List<Diagnostic> diagnostics) throws InterruptedException {
-        if (!ServiceSpec.of(desired.spec()).registryAuth()) {
+        if (!ServiceSpec.of(desired.spec()).registryAuth().is(true)) {
             return RegistryAuth.NONE;
         }
         try {

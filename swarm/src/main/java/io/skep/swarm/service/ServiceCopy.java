@@ -45,7 +45,8 @@ record ServiceCopy(CopyContext copy) {
         if (copy.simulated()) {
             return spec;
         }
-        spec = copy.withLocalLogs(spec, ServiceSpec.of(spec).log().flatMap(ServiceSpec.Log::driver), "log");
+        spec = copy.withLocalLogs(
+                spec, ServiceSpec.of(spec).log().flatMap(log -> log.driver().known()), "log");
         return withoutResourceNeeds(withoutOutsideMounts(withoutHostNetwork(spec)));
     }
 
@@ -56,8 +57,8 @@ record ServiceCopy(CopyContext copy) {
         used.removeIf(NetworkType::isPredefined);
         for (ContentKind kind : ContentKind.values()) {
             service.files(kind).stream()
-                    .filter(file -> !file.source().isEmpty())
-                    .forEach(file -> used.add(Address.parseReference(kind.keyword(), file.source())));
+                    .flatMap(file -> file.source().known().stream())
+                    .forEach(source -> used.add(Address.parseReference(kind.keyword(), source)));
         }
         return used.stream()
                 .map(address -> new Resource(
@@ -83,6 +84,7 @@ record ServiceCopy(CopyContext copy) {
                         || !service.resources()
                                 .reservations()
                                 .generic()
+                                .known()
                                 .entries()
                                 .isEmpty())) {
             copy.note("Placement by architecture or by reserved resources is not tried.");
@@ -152,7 +154,7 @@ record ServiceCopy(CopyContext copy) {
 
     private static boolean reachesOutside(Mount mount) {
         return !Set.of("volume", "tmpfs").contains(mount.type())
-                && !ENGINE_SOCKETS.contains(mount.source().orElse(""));
+                && !ENGINE_SOCKETS.contains(mount.source().known().orElse(""));
     }
 
     private Entries withEmptyVolume(Entries mount) {

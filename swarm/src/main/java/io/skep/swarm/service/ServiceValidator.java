@@ -4,6 +4,7 @@ import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.schedule.Cron;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
@@ -26,13 +27,9 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
     static void validate(EvaluatedBlock block) {
         ServiceValidator validator = new ServiceValidator(block, ServiceSpec.of(block.body()));
         // A name is looked up at apply, but a block becomes its name only in a plan.
-        if (Outline.elements(block.body().get("networks")).stream()
-                .allMatch(network -> Outline.of(network).example() instanceof Value.Text)) {
-            block.preferKnown("networks");
-        } else {
-            block.requireKnown("networks");
-        }
-        block.requireKnown("network.source", "secret.source", "config.source", "privileges.credential_spec.config");
+        boolean areNames = Outline.elements(block.body().get("networks")).stream()
+                .allMatch(network -> Outline.of(network).example() instanceof Value.Text);
+        block.checkKnown("networks", areNames ? Attribute.Need.PREFERABLY_TO_PLAN : Attribute.Need.TO_PLAN);
         validator.checkMode();
 
         validator.checkSchedule();
@@ -42,10 +39,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
     }
 
     private void checkMode() {
-        if (spec.maxConcurrent().isPresent() || spec.schedule().isPresent()) {
-            block.requireKnown("mode");
-        }
-        if (spec.maxConcurrent().isPresent() && spec.mode() != ServiceMode.REPLICATED_JOB) {
+        if (spec.maxConcurrent().isSet() && spec.givenMode().get() != ServiceMode.REPLICATED_JOB) {
             error(
                     "max_concurrent",
                     "Attribute requires a job",
@@ -72,15 +66,14 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
 
     private void checkSchedule() {
         for (String name : List.of("schedule", "time_zone")) {
-            Value value = block.body().get(name);
-            if (OpaqueValues.containsSecret(value) || OpaqueValues.containsUnknown(value)) {
-                error(name, "Invalid schedule", name + " cannot be sensitive or unknown until apply.");
+            if (OpaqueValues.containsSecret(block.body().get(name))) {
+                error(name, "Invalid schedule", name + " cannot be sensitive.");
                 return;
             }
         }
         if (spec.schedule().isEmpty()) {
             spec.timeZone().ifPresent(_ -> error("time_zone", "Invalid schedule", "time_zone requires a schedule."));
-        } else if (!spec.mode().isJob()) {
+        } else if (!spec.givenMode().get().isJob()) {
             error(
                     "schedule",
                     "Attribute requires a job",
@@ -119,8 +112,10 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
         for (ServiceSpec.Port port : ServiceSpec.plainPorts(block.body())) {
             if (port.isHostMode()) {
                 publishedByTarget
-                        .computeIfAbsent(port.target() + "/" + port.protocol(), _ -> new ArrayList<>())
+                        .computeIfAbsent(
+                                port.target().get() + "/" + port.protocol().get(), _ -> new ArrayList<>())
                         .add(port.published()
+                                .known()
                                 .filter(number -> number != 0)
                                 .map(String::valueOf)
                                 .orElse("a random port"));
@@ -144,7 +139,7 @@ record ServiceValidator(EvaluatedBlock block, ServiceSpec spec) {
     }
 
     private void checkNameServers() {
-        Outline.elements(Values.entriesOf(block.body(), "dns").get("servers")).forEach(server -> {
+        Outline.elements(spec.dns().servers()).forEach(server -> {
             if (server instanceof Value.Text(String text)
                     && Cidr.parseAddress(text.replaceFirst("%.*", "")).isEmpty()) {
                 block.diagnostics()

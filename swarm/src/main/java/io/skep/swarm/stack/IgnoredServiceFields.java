@@ -141,7 +141,7 @@ record IgnoredServiceFields(StackNames names, Schema stackSchema, Diagnostics di
         List<List<String>> paths = new ArrayList<>(List.of(field));
         if (field.equals(List.of(".image"))) {
             paths.add(List.of(".labels", "[\"" + StackNames.IMAGE_LABEL + "\"]"));
-            if (ServiceSpec.of(service.spec()).platforms().isEmpty()) {
+            if (ServiceSpec.of(service.spec()).platforms().known().isEmpty()) {
                 paths.add(List.of(".platforms"));
             }
         }

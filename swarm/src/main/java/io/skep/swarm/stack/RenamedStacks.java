@@ -7,6 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -32,7 +33,7 @@ public final class RenamedStacks implements PlanCheck {
     private static final int MAX_NAMES = 5;
     private static final SpecReader<Labeled> LABELED = SpecReader.of(Labeled.class);
 
-    private record Labeled(Map<String, String> labels) {}
+    private record Labeled(PartlyKnown<Map<String, String>> labels) {}
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -73,15 +74,19 @@ public final class RenamedStacks implements PlanCheck {
         return problems;
     }
 
+    /** Returns the name in Docker of the stack that an object's label names. */
+    static Optional<String> namespaceOf(Entries spec) {
+        return Optional.ofNullable(LABELED.read(spec).labels().known().get(StackNames.NAMESPACE_LABEL));
+    }
+
     private static Optional<String> stackOf(String service, Entries spec) {
-        return Optional.ofNullable(LABELED.read(spec).labels().get(StackNames.NAMESPACE_LABEL))
-                .filter(stack -> service.startsWith(stack + "_"));
+        return namespaceOf(spec).filter(stack -> service.startsWith(stack + "_"));
     }
 
     private static Stream<String> volumesOf(String stack, Entries spec) {
         return ServiceSpec.of(spec).mounts().stream()
                 .filter(mount -> mount.type().equals("volume"))
-                .flatMap(mount -> mount.source().stream())
+                .flatMap(mount -> mount.source().known().stream())
                 .filter(source -> source.startsWith(stack + "_"));
     }
 

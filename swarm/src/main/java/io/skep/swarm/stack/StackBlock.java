@@ -89,9 +89,10 @@ public final class StackBlock implements BlockType, BlockType.Generating {
                     new Type.Bool(),
                     "Whether skep builds the services that have a \"build\" key, and copies their images to the nodes."),
             Attribute.optional(
-                    "build_host",
-                    new Type.Reference(Kinds.HOST),
-                    "The host whose engine builds the images. Default: the local engine."),
+                            "build_host",
+                            new Type.Reference(Kinds.HOST),
+                            "The host whose engine builds the images. Default: the local engine.")
+                    .neededToPlan(),
             Attribute.optional(
                     "build_preload",
                     new Type.ListOf(TEXT, true),
@@ -129,7 +130,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
 
     @Override
     public List<Resource> resources(EvaluatedBlock block) {
-        block.requireKnown("profiles", "build", "build_host");
+
         Value environment = block.body().get("environment");
         if (!(environment instanceof Value.Secret(Entries plain, var _))
                 || loadsWith(block, environment)
@@ -195,19 +196,18 @@ public final class StackBlock implements BlockType, BlockType.Generating {
     /** Goes by the object's label, which has the stack's name in Docker. */
     @Override
     public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
-        return Values.textOf(Values.entriesOf(spec, "labels"), StackNames.NAMESPACE_LABEL)
-                .flatMap(namespace -> {
-                    if (!(block.name() instanceof Value.Nothing)) {
-                        return Optional.of(block.address())
-                                .filter(_ -> Values.revealed(block.name()) instanceof Value.Text(String name)
-                                        && namespace.matches(Pattern.quote(name).replace("*", "\\E.*\\Q")));
-                    }
-                    Address stack = block.address().block().withModule(resource.module());
-                    String prefix = ObjectNames.dockerName(stack) + "-";
-                    return namespace.startsWith(prefix)
-                            ? Optional.of(stack.instance(namespace.substring(prefix.length())))
-                            : Optional.of(stack).filter(_ -> prefix.equals(namespace + "-"));
-                });
+        return RenamedStacks.namespaceOf(spec).flatMap(namespace -> {
+            if (!(block.name() instanceof Value.Nothing)) {
+                return Optional.of(block.address())
+                        .filter(_ -> Values.revealed(block.name()) instanceof Value.Text(String name)
+                                && namespace.matches(Pattern.quote(name).replace("*", "\\E.*\\Q")));
+            }
+            Address stack = block.address().block().withModule(resource.module());
+            String prefix = ObjectNames.dockerName(stack) + "-";
+            return namespace.startsWith(prefix)
+                    ? Optional.of(stack.instance(namespace.substring(prefix.length())))
+                    : Optional.of(stack).filter(_ -> prefix.equals(namespace + "-"));
+        });
     }
 
     /** Secrets, configs and images are replaced whenever their content changes. */
@@ -284,7 +284,7 @@ public final class StackBlock implements BlockType, BlockType.Generating {
         if (block.diagnostics().hasErrors() || !PortsConverter.isWithinLimit(model, block.diagnostics())) {
             return List.of();
         }
-        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(spec.strict(), block.diagnostics());
+        UnsupportedKeys unsupportedKeys = new UnsupportedKeys(spec.strict().is(true), block.diagnostics());
         StackModel stack = new StackModel(
                 withActiveProfiles(model, spec.profiles()), names(block), variables, reader, unsupportedKeys);
         return new StackConverter(stack, block, spec, FilePaths.directoryOf(paths.getFirst())).convert();

@@ -37,9 +37,10 @@ public record ImageVolumes(Map<Address, List<String>> uncovered, List<Written> w
     /** Returns the service's uncovered paths, or empty if this engine does not have the image. */
     public static Optional<List<String>> read(EngineReader engine, ServiceSpec service)
             throws RemoteException, InterruptedException {
-        ImageName image = new ImageName(service.image());
-        List<String> targets =
-                service.mounts().stream().map(mount -> clean(mount.target())).toList();
+        ImageName image = new ImageName(service.image().known().orElse(""));
+        List<String> targets = service.mounts().stream()
+                .map(mount -> clean(mount.target().known().orElse("")))
+                .toList();
         return !image.isWellFormed()
                 ? Optional.empty()
                 : ImageView.find(engine, image)

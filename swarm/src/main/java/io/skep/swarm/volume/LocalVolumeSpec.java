@@ -113,7 +113,7 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
     public static List<String> mountedBy(ServiceSpec service) {
         return service.mounts().stream()
                 .filter(mount -> mount.type().equals("volume"))
-                .flatMap(mount -> mount.source().stream())
+                .flatMap(mount -> mount.source().known().stream())
                 .distinct()
                 .toList();
     }

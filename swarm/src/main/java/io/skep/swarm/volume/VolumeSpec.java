@@ -8,6 +8,8 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
@@ -21,7 +23,6 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,14 +34,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param access the block as it is, for a request to copy
  */
 public record VolumeSpec(
-        Optional<String> group,
-        String availability,
-        Map<String, String> secrets,
+        MaybeKnown<String> group,
+        MaybeKnown<String> availability,
+        PartlyKnown<Map<String, String>> secrets,
         Entries access,
         @Named("access") Access accessType,
         List<Segments> requisite,
-        List<Segments> preferred,
-        @Named("availability") Value rawAvailability) {
+        List<Segments> preferred) {
 
     /** The first version of the Engine API that has cluster volumes. */
     static final String MIN_API_VERSION = "1.42";
@@ -121,9 +121,9 @@ public record VolumeSpec(
 
     private static final SpecReader<VolumeSpec> READER = SpecReader.of(VolumeSpec.class, SCHEMA);
 
-    record Access(boolean block) {}
+    record Access(MaybeKnown<Boolean> block) {}
 
-    record Segments(Map<String, String> segments) {}
+    record Segments(PartlyKnown<Map<String, String>> segments) {}
 
     public static VolumeSpec of(Entries spec) {
         return READER.read(spec);
@@ -131,7 +131,7 @@ public record VolumeSpec(
 
     /** Returns whether the availability is {@code drain}, or is not known yet. */
     public boolean mayBeDrained() {
-        return availability.equals("drain") || !(Values.revealed(rawAvailability) instanceof Value.Text);
+        return availability.mayBe("drain");
     }
 
     /** Returns the body with the default {@code access} settings applied and empty block lists removed. */
@@ -157,7 +157,7 @@ public record VolumeSpec(
                 new DocumentWriter(values, cluster).text("group", "Group").text("availability", "Availability");
         ObjectNode mode = cluster.putObject("AccessMode");
         new DocumentWriter(spec.access, mode).text("scope", "Scope").text("sharing", "Sharing");
-        if (spec.accessType.block()) {
+        if (spec.accessType.block().require().orElse(false)) {
             mode.putObject("BlockVolume");
         } else {
             new DocumentWriter(spec.access, mode.putObject("MountVolume"))
@@ -170,8 +170,10 @@ public record VolumeSpec(
                 range -> range.number("required", "RequiredBytes").number("limit", "LimitBytes"));
         writeTopologies(spec.requisite, cluster, "Requisite");
         writeTopologies(spec.preferred, cluster, "Preferred");
-        spec.secrets.forEach((key, secret) ->
-                cluster.withArray("Secrets").addObject().put("Key", key).put("Secret", secret));
+        spec.secrets
+                .require()
+                .forEach((key, secret) ->
+                        cluster.withArray("Secrets").addObject().put("Key", key).put("Secret", secret));
         return document;
     }
 
@@ -179,7 +181,8 @@ public record VolumeSpec(
         for (Segments topology : topologies) {
             ArrayNode list =
                     cluster.withObjectProperty("AccessibilityRequirements").withArray(field);
-            DocumentWriter.putMap(list.addObject(), "Segments", topology.segments());
+            DocumentWriter.putMap(
+                    list.addObject(), "Segments", topology.segments().require());
         }
     }
 

@@ -131,7 +131,8 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
         @Override
         public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
             String name = dockerName();
-            String availability = VolumeSpec.of(context.resolve(spec)).availability();
+            String availability =
+                    VolumeSpec.of(context.resolve(spec)).availability().get();
             if (!Managers.execute(context, manager -> SwarmVolume.setAvailability(manager, name, availability))) {
                 throw new RemoteException("Volume " + name + " no longer exists", false);
             }

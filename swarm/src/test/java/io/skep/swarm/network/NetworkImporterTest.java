@@ -26,6 +26,6 @@ class NetworkImporterTest {
         NetworkSpec spec = NetworkSpec.of(
                 NetworkImporter.toResource(new SwarmNetwork(network), swarm).body());
 
-        assertThat(spec.subnet().isPresent()).isEqualTo(kept);
+        assertThat(spec.subnet().isSet()).isEqualTo(kept);
     }
 }

@@ -78,8 +78,8 @@ final class BypassedArchives implements PlanCheck {
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
             Entries spec = context.spec(address).orElse(Entries.NONE);
             ServiceSpec service = ServiceSpec.of(spec);
-            if (service.plainImage().isPresent() && service.resolveImage() != ImagePolicy.ALWAYS) {
-                ImageName planned = new ImageName(service.image());
+            if (service.plainImage().isPresent() && !service.resolveImage().is(ImagePolicy.ALWAYS)) {
+                ImageName planned = new ImageName(service.image().get());
                 ImageName current = new ImageName(running.getOrDefault(
                         ObjectNames.dockerName(address), context.isStored(address) ? planned.text() : ""));
                 if (planned.hasDigest() && !planned.digest().equals(current.digest())) {
@@ -88,7 +88,7 @@ final class BypassedArchives implements PlanCheck {
                 // Only the swarm knows a digest that an apply resolved.
                 boolean kept = current.withoutDigest().equals(planned)
                         && !(context.change(address) instanceof Change.Replace
-                                && service.resolveImage() == ImagePolicy.NEVER);
+                                && service.resolveImage().mayBe(ImagePolicy.NEVER));
                 uses.computeIfAbsent(ImageTag.normalize(planned.text()), _ -> new ArrayList<>())
                         .add(new Use(address, (kept ? current : planned).digest(), service.isInStack()));
             }

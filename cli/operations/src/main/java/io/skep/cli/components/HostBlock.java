@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  */
 final class HostBlock implements BlockType {
     private static final Attribute NAME = Attribute.optional(
-            "name", new Type.Text(), "The host's name. Default: its for_each key, or the block's label.");
+                    "name", new Type.Text(), "The host's name. Default: its for_each key, or the block's label.")
+            .neededToPlan();
 
     private static final List<NestedBlockType> NESTED =
             List.of(EngineBlock.IN_HOST, new FirewallBlock(), NodeType.BLOCK, LegacyType.BLOCK);
@@ -131,7 +132,7 @@ final class HostBlock implements BlockType {
 
     @Override
     public List<Resource> resources(EvaluatedBlock declared) {
-        declared.requireKnown("name", "swarm.role", "swarm.exclusive");
+
         EvaluatedBlock hostBlock = BackingVm.withoutOtherVms(declared);
         List<Resource> resources = new ArrayList<>();
         resources.add(simulated ? HostType.simulatedResource(hostBlock) : HostType.resource(hostBlock));

@@ -80,7 +80,8 @@ public record HealthInputs(
     /** Returns whether managers need the unlock key after a restart, as far as is known. */
     boolean isAutolocked() {
         return state.resource(Cluster.ADDRESS)
-                        .flatMap(stored -> SwarmSpec.of(stored.spec()).autolock())
+                        .flatMap(
+                                stored -> SwarmSpec.of(stored.spec()).autolock().known())
                         .orElse(false)
                 || cluster.stream()
                         .flatMap(reading -> reading.probes().values().stream())

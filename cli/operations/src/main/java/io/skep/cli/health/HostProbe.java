@@ -7,13 +7,13 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Values;
 import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.facts.HostFacts;
 import io.skep.swarm.legacy.LegacyStatus;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeEngine;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,6 +79,6 @@ public record HostProbe(
 
     static boolean isEngineRunning(ReadContext context, Address host) {
         return context.observed(host.engine()) instanceof Observed.Present engine
-                && Values.boolOf(engine.values(), "running").orElse(true);
+                && NodeEngine.of(engine.values()).running();
     }
 }

@@ -89,6 +89,6 @@ final class UnprotectedData {
                 .filter(stored -> stored.address().is(Kinds.SERVICE))
                 .flatMap(stored -> ServiceSpec.of(stored.spec()).mounts().stream())
                 .anyMatch(mount ->
-                        mount.source().map(name::equals).orElse(!(mount.rawSource() instanceof Value.Nothing)));
+                        mount.source().known().map(name::equals).orElse(!(mount.rawSource() instanceof Value.Nothing)));
     }
 }

@@ -8,8 +8,8 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
 import java.util.HashSet;
@@ -98,7 +98,7 @@ public record QuorumMargin(ManagerCount before, ManagerCount lowest, Optional<St
         return address.is(Kinds.HOST)
                 ? !HostOutputs.of(index.before(address)).ready().orElse(true)
                 : address.is(Kinds.ENGINE)
-                        && !Values.boolOf(index.before(address), "running").orElse(true);
+                        && !NodeEngine.of(index.before(address)).running();
     }
 
     private static boolean isDown(PlanIndex index, Address node) {

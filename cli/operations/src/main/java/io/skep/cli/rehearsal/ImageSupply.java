@@ -106,7 +106,7 @@ final class ImageSupply {
     private List<String> existingArchives(Resource resource) {
         List<String> files = new ArrayList<>(
                 resource.address().is(Kinds.ENGINE)
-                        ? EngineSpec.of(resource.spec()).preload()
+                        ? EngineSpec.of(resource.spec()).preload().known()
                         : List.of());
         if (files.removeIf(file -> !Files.isRegularFile(real.directory().resolve(file)))) {
             differences.add(

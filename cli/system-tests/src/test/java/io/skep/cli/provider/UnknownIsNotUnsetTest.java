@@ -79,6 +79,66 @@ class UnknownIsNotUnsetTest {
     }
 
     @Test
+    void a_job_keeps_the_settings_that_are_unknown_instead_of_their_defaults() throws IOException {
+        write("""
+            service "job" {
+              image          = "job:1"
+              mode           = "replicated-job"
+              replicas       = 3
+              max_concurrent = length(local.site.zone) + 1
+              restart { condition = local.site.zone == "a" ? "none" : "on-failure" }
+            }
+            """).apply();
+
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_field_that_a_block_reads_is_refused_at_its_line_until_its_source_is_applied() throws IOException {
+        write("tls { clients = [\"at-${host.w.address}\"] }");
+
+        assertThat(project.run(1, "plan"))
+                .contains("skep needs \"clients\" of tls", "main.hcl", "-target=host.w")
+                .doesNotContain("bug");
+        project.apply("-target=host.w");
+        project.apply();
+        assertThat(project.run(0, "state", "list")).contains("at-");
+    }
+
+    @Test
+    void a_reboot_that_depends_on_an_output_is_carried_out_once_that_is_known() throws IOException {
+        write("""
+            file "conf" {
+              path    = "/etc/app.conf"
+              content = ""
+              reboot  = length(host.w.address) > 0
+            }
+            """);
+
+        assertThat(project.run(1, "plan")).contains("-target=host.w");
+        project.apply("-target=host.w");
+        project.apply();
+        project.assertNoChanges();
+    }
+
+    @Test
+    void a_field_that_only_the_planner_reads_is_refused_with_its_resource() throws IOException {
+        write("""
+            file "conf" {
+              path    = "/etc/app.conf"
+              content = ""
+              reboot  = length(self.address) > 0
+            }
+            """);
+
+        assertThat(project.run(1, "plan"))
+                .contains("skep needs \"reboot\" of file.conf[\"w\"] (main.hcl:", "-target=host.w")
+                .doesNotContain("bug");
+        project.apply("-target=host.w");
+        project.run(0, "plan");
+    }
+
+    @Test
     void a_role_must_be_known() throws IOException {
         write("role = local.site.role", "user \"ops\" { hosts = [\"role=manager\"] }");
 

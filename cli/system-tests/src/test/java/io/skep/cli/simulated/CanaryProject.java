@@ -10,6 +10,7 @@ import io.skep.cli.context.SkepCommand;
 import io.skep.cli.simulated.CanaryField.Way;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanFile;
@@ -47,6 +48,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,11 +95,17 @@ final class CanaryProject {
     /** Writes a topology with the fields. Their values are outside it, because every saved plan contains it. */
     CanaryProject declare(List<CanaryField> fields, Function<CanaryField, Way> way, boolean sensitive)
             throws IOException {
+        return declareAs(fields, field -> field.expression(way.apply(field)), sensitive);
+    }
+
+    /** Like {@link #declare}, with any expression over {@link CanaryField#variable}. */
+    CanaryProject declareAs(List<CanaryField> fields, Function<CanaryField, String> expression, boolean sensitive)
+            throws IOException {
         StringBuilder topology = new StringBuilder(BASE.replace("SENSITIVE", Boolean.toString(sensitive)));
         StringBuilder values = new StringBuilder();
         for (CanaryField field : fields) {
             topology.append("variable \"%s\" { sensitive = %s }\n".formatted(field.variable(), sensitive))
-                    .append(field.block(field.expression(way.apply(field))));
+                    .append(field.block(expression.apply(field)));
             String value = field.isConstant() ? field.value().replaceAll("sensitive\\((.*)\\)", "$1") : "0";
             values.append(field.variable()).append(" = ").append(value).append('\n');
         }
@@ -144,10 +152,7 @@ final class CanaryProject {
         storesInClear =
                 problems.stream().anyMatch(problem -> problem.summary().equals("Sensitive value stored in clear"));
         loaded.topology().ifPresent(topology -> {
-            State empty = new State(LINEAGE, 0, topology.name(), new TreeMap<>(), new TreeMap<>());
-            PlanResult result = new Planner(
-                            components.types(), components.rules(), loaded.resolver(), new SecretDigest(LINEAGE))
-                    .plan(topology, empty, new TreeMap<>(), PlanOptions.DEFAULT);
+            PlanResult result = planFirstApply(topology, loaded, components);
             problems.addAll(result.diagnostics().list());
             result.plan()
                     .filter(_ -> !storesInClear)
@@ -160,6 +165,26 @@ final class CanaryProject {
                 .filter(problem -> problem.severity() == Severity.ERROR)
                 .map(Diagnostic::toString)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Like {@link #planOffline}, for a topology that asks for outputs which the plan does not know either. */
+    List<Diagnostic> errorsWithUnknownOutputs(Components components) {
+        CommandContext context = runner(components).silentContext();
+        LoadedTopology loaded = LoadedTopology.read(SkepCommand.inDirectory(directory, context), components, List.of());
+        List<Diagnostic> problems = new ArrayList<>(loaded.problems());
+        loaded.topology().ifPresent(first -> {
+            Topology topology =
+                    first.evaluation().asked() ? first.evaluation().again().apply(UnaryOperator.identity()) : first;
+            problems.addAll(
+                    planFirstApply(topology, loaded, components).diagnostics().list());
+        });
+        return problems.stream().filter(Diagnostic::isError).toList();
+    }
+
+    private static PlanResult planFirstApply(Topology topology, LoadedTopology loaded, Components components) {
+        State empty = new State(LINEAGE, 0, topology.name(), new TreeMap<>(), new TreeMap<>());
+        return new Planner(components.types(), components.rules(), loaded.resolver(), new SecretDigest(LINEAGE))
+                .plan(topology, empty, new TreeMap<>(), PlanOptions.DEFAULT);
     }
 
     /** Returns whether the last {@link #planOffline} warned that plans and states hold a value. */

@@ -154,12 +154,12 @@ record AwsSettings(
     private static final SpecReader<AwsSettings> WITHOUT_DEFAULTS = SpecReader.of(AwsSettings.class);
 
     static AwsSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
     static AwsSettings known(Entries settings) {
-        return WITHOUT_DEFAULTS.read(settings);
+        return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
 
     /** Returns the full names of the zones, such as {@code eu-central-1a}. An empty list allows any zone. */

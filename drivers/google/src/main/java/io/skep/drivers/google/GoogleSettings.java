@@ -152,12 +152,12 @@ record GoogleSettings(
     private static final SpecReader<GoogleSettings> WITHOUT_DEFAULTS = SpecReader.of(GoogleSettings.class);
 
     static GoogleSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     /** Leaves a setting that is not known yet empty, so that no check mistakes its default for it. */
     static GoogleSettings known(Entries settings) {
-        return WITHOUT_DEFAULTS.read(settings);
+        return WITHOUT_DEFAULTS.readKnownParts(settings);
     }
 
     GoogleSettings {

@@ -73,7 +73,7 @@ record JcloudsSettings(
     private static final SpecReader<JcloudsSettings> READER = SpecReader.of(JcloudsSettings.class, SCHEMA);
 
     static JcloudsSettings of(Entries settings) {
-        return READER.read(settings);
+        return READER.readKnownParts(settings);
     }
 
     JcloudsProvider provider() {

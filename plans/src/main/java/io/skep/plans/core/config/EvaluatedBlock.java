@@ -1,19 +1,14 @@
 package io.skep.plans.core.config;
 
-import io.skep.plans.core.config.EvaluationStatus.Awaits;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Beside;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * An evaluated block, or one instance of it, that conforms to its schema. Defaults are filled in and values are
@@ -55,43 +50,9 @@ public record EvaluatedBlock(
         return value;
     }
 
-    /**
-     * Refuses the fields that wait for a provider's value. It is for those that decide which resources or steps there are, where a
-     * reader would take an unknown value for an unset one. Evaluation then asks the plan, and names the {@code -target} if need be.
-     *
-     * @param fields paths without indexes, such as {@code mount.type}. That of a nested block stands for all its fields.
-     */
-    public void requireKnown(String... fields) {
-        reportUnknown(fields, (error, _) -> error);
-    }
-
-    /** Like {@link #requireKnown}, but only warns. It is for the fields that releases have applied correctly with an unknown value. */
-    public void preferKnown(String... fields) {
-        reportUnknown(
-                fields,
-                (error, awaits) -> error.asWarning()
-                        .withHint("The steps and checks of this plan do not take it into account. " + awaits.hint()));
-    }
-
-    private void reportUnknown(String[] fields, BiFunction<Diagnostic, Awaits, Diagnostic> report) {
-        if (!OpaqueValues.containsUnknown(body)) {
-            return;
-        }
-        sourceRanges.forEach((path, location) -> {
-            String field = path.replaceAll("\\[\\d+]", "") + ".";
-            if (Stream.of(fields).anyMatch(required -> field.startsWith(required + "."))
-                    && sourceRanges.subMap(path + ".", path + "/").isEmpty()
-                    && OpaqueValues.origins(List.of(valueAt(path))).stream().anyMatch(Value.Origin::isFromProvider)) {
-                Awaits awaits = Awaits.of(List.of(valueAt(path)));
-                Diagnostic error = Diagnostic.error(
-                        "Value not known until apply",
-                        "skep needs \"" + path + "\" of " + address.block()
-                                + " when it plans, but it depends on "
-                                + OpaqueValues.describeUnknown(valueAt(path)) + ".",
-                        location);
-                diagnostics.add(report.apply(error, awaits).with(awaits));
-            }
-        });
+    /** Checks an attribute whose {@link Attribute#need} depends on what is known of its value. The schema declares any other. */
+    public void checkKnown(String path, Attribute.Need need) {
+        new NeededFields(this).check(path, need);
     }
 
     /** Returns a copy with other values. */

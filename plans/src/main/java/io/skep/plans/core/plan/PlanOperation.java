@@ -22,11 +22,17 @@ import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.UnknownField;
+import io.skep.plans.schema.UnknownFieldException;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -70,7 +76,33 @@ public final class PlanOperation {
                 storeLineage(state, draft);
             }
             return replanWithSurveyedChanges(draft, round, state, options);
+        } catch (UnknownFieldException failure) {
+            throw located(failure, topology);
         }
+    }
+
+    /** A rule reads the specs of many resources, so only the value tells whose field it needed. */
+    private static UnknownFieldException located(UnknownFieldException failure, Topology topology) {
+        Set<Value.Origin> origins = OpaqueValues.origins(
+                failure.fields().stream().map(UnknownField::value).toList());
+        String name = failure.fields().getFirst().name();
+        List<String> owners = topology.resources().values().stream()
+                .filter(resource -> awaits(resource.spec(), name, origins))
+                .map(resource ->
+                        resource.address() + (resource.location().isEmpty() ? "" : " (" + resource.location() + ")"))
+                .toList();
+        return owners.isEmpty() ? failure : failure.of(Wording.list(owners, 3));
+    }
+
+    /** Returns whether a field of this name, at any depth, depends on one of the outputs. */
+    private static boolean awaits(Value value, String name, Set<Value.Origin> origins) {
+        return switch (Values.revealed(value)) {
+            case Entries block ->
+                OpaqueValues.origins(List.of(block.get(name))).stream().anyMatch(origins::contains)
+                        || block.entries().values().stream().anyMatch(inner -> awaits(inner, name, origins));
+            case Value.Items(List<Value> items) -> items.stream().anyMatch(item -> awaits(item, name, origins));
+            default -> false;
+        };
     }
 
     /** Plans against an empty state that is not stored. Only providers are asked; all else is taken to be absent. */

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Deciding;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.protocol.ValueSchema;
 import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -39,22 +40,35 @@ public record ProviderObject(
     private static final String FIRST_ID = "first_id";
     private static final String IDENTITY = "identity";
 
+    private record Stored(
+            long format,
+            Optional<String> provider,
+            Optional<String> writer,
+            Optional<Long> schemaVersion,
+            Value attributes,
+            @SpecReader.Named("private") Optional<String> privateData,
+            Value identity,
+            Optional<Boolean> tainted) {
+        static final SpecReader<Stored> READER = SpecReader.of(Stored.class);
+    }
+
     /** Returns the object in a resource's outputs. There is none until a create has returned. */
     public static Optional<ProviderObject> in(Entries outputs) {
         if (!(StoredSecret.content(outputs.get(Deciding.OBJECT)) instanceof Entries stored)) {
             return Optional.empty();
         }
-        if (Values.longOf(stored, "format").orElse(0L) != FORMAT) {
+        Stored object = Stored.READER.read(stored);
+        if (object.format() != FORMAT) {
             throw new UserError("A newer version of skep stored this provider's object. Use that version.");
         }
         return Optional.of(new ProviderObject(
-                Address.parse(Values.textOf(stored, "provider").orElseThrow()),
-                Values.textOf(stored, "writer").orElseThrow(),
-                Values.longOf(stored, "schema_version").orElseThrow(),
-                stored.get("attributes"),
-                Values.textOf(stored, "private").orElseThrow(),
-                stored.get(IDENTITY),
-                Values.boolOf(stored, "tainted").orElseThrow(),
+                Address.parse(object.provider().orElseThrow()),
+                object.writer().orElseThrow(),
+                object.schemaVersion().orElseThrow(),
+                object.attributes(),
+                object.privateData().orElseThrow(),
+                object.identity(),
+                object.tainted().orElseThrow(),
                 Values.textOf(outputs, Deciding.MOVED_FROM)));
     }
 

@@ -45,7 +45,7 @@ public final class DockerGroup {
 
     /** Returns the users that a spec lists. */
     public static SortedSet<String> usersOf(Entries spec) {
-        return new TreeSet<>(EngineSpec.of(spec).users());
+        return new TreeSet<>(EngineSpec.of(spec).users().known());
     }
 
     /** Adds the users to the group. Adds none of them if one does not exist on the host. */

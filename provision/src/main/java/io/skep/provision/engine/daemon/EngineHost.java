@@ -105,9 +105,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
     public Optional<String> restart(EngineSpec spec, boolean reopenSockets)
             throws RemoteException, InterruptedException {
         ServiceControl service = service();
-        if (spec.isRootless() && spec.dataRoot().isPresent()) {
-            EngineFiles.requireSuccess(connection.run(
-                    RootlessService.createDataRootCommand(spec.dataRoot().get())));
+        if (spec.isRootless() && spec.dataRoot().known().isPresent()) {
+            EngineFiles.requireSuccess(connection.run(RootlessService.createDataRootCommand(
+                    spec.dataRoot().known().get())));
         }
         Instant start = context.now();
         CommandResult output = runRestart(reopenSockets ? service.reopen() : service.restart());
@@ -176,8 +176,9 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
             return Optional.of(
                     "it is running but cannot start containers because runc does not work. " + readFailureLog());
         }
-        Optional<String> mismatch = findMismatch(spec.storageDriver(), "storage_driver", running.storageDriver())
-                .or(() -> findMismatch(spec.dataRoot(), "data_root", running.dataRoot()));
+        Optional<String> mismatch = findMismatch(
+                        spec.storageDriver().known(), "storage_driver", running.storageDriver())
+                .or(() -> findMismatch(spec.dataRoot().known(), "data_root", running.dataRoot()));
         return mismatch.isPresent() ? mismatch : checkListening(spec);
     }
 

@@ -45,7 +45,7 @@ public record EngineTls(Entries tls, ListenAddress listen, List<String> sans, Ho
         return Optional.of(new EngineTls(
                 spec.tls().get(),
                 listen.get(),
-                spec.listener().sans(),
+                spec.listener().sans().known(),
                 HostNetwork.read(host, listen.get().port())));
     }
 

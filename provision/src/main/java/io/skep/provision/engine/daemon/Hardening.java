@@ -21,11 +21,10 @@ public final class Hardening {
             "userland-proxy", Values.bool(false)));
 
     /**
-     * The error for options that cannot be merged with these settings without losing some of them or revealing a
-     * secret.
+     * The error for options that cannot be merged with these settings without revealing a secret.
      */
     public static final String CANNOT_MERGE_ERROR =
-            "hardening and options must be known before apply. List the keys of options individually;"
+            "hardening cannot be merged with options that are sensitive as a whole. List the keys of options individually;"
                     + " only the value of a key may be an output or a secret";
 
     private Hardening() {}
@@ -39,14 +38,18 @@ public final class Hardening {
         Value configuredOptions = spec.get(EngineSpec.OPTIONS);
         boolean mergeable = configuredOptions instanceof Value.Nothing || configuredOptions instanceof Entries;
         EngineSpec engine = EngineSpec.of(spec);
-        if (engine.hardening().isEmpty() || !mergeable) {
+        if (engine.hardening().require().isEmpty()) {
+            return spec;
+        }
+        Entries options = engine.options().require();
+        if (!mergeable) {
             return spec;
         }
 
         return spec.with(EngineSpec.HARDENING, Value.NOTHING)
                 .with(
                         EngineSpec.OPTIONS,
-                        compatibleSettings(engine.knownOptions()).overlaidWith(engine.options()));
+                        compatibleSettings(engine.knownOptions().known()).overlaidWith(options));
     }
 
     /**
@@ -55,7 +58,8 @@ public final class Hardening {
      * proxy.
      */
     private static Entries compatibleSettings(EngineSpec.KnownOptions options) {
-        boolean managesFirewall = options.iptables() && options.ip6tables();
+        boolean managesFirewall =
+                options.iptables().mayBe(true) && options.ip6tables().mayBe(true);
         return managesFirewall ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
     }
 
@@ -65,7 +69,7 @@ public final class Hardening {
      */
     public static Entries daemonSettings(Entries spec) {
         TreeMap<String, Value> settings =
-                new TreeMap<>(EngineSpec.of(spec).options().entries());
+                new TreeMap<>(EngineSpec.of(spec).options().known().entries());
         spec.entries().forEach((name, value) -> DaemonSettings.keyOf(name).ifPresent(key -> settings.put(key, value)));
         return new Entries(settings);
     }

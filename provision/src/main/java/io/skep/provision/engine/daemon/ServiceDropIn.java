@@ -48,12 +48,12 @@ public final class ServiceDropIn {
 
     /** Returns the environment variables of a fully resolved spec, including the proxy variables. */
     static SortedMap<String, String> variables(EngineSpec spec) {
-        TreeMap<String, String> variables = new TreeMap<>(spec.variables());
+        TreeMap<String, String> variables = new TreeMap<>(spec.variables().known());
         EngineSpec.Proxy proxy = spec.proxy();
-        proxy.http().ifPresent(url -> variables.put("HTTP_PROXY", url));
-        proxy.https().ifPresent(url -> variables.put("HTTPS_PROXY", url));
-        if (!proxy.noProxy().isEmpty()) {
-            variables.put("NO_PROXY", String.join(",", proxy.noProxy()));
+        proxy.http().known().ifPresent(url -> variables.put("HTTP_PROXY", url));
+        proxy.https().known().ifPresent(url -> variables.put("HTTPS_PROXY", url));
+        if (!proxy.noProxy().known().isEmpty()) {
+            variables.put("NO_PROXY", String.join(",", proxy.noProxy().known()));
         }
         return variables;
     }

@@ -26,9 +26,9 @@ public record DockerRepository(String channel, String mirror, String fingerprint
     public static DockerRepository of(EngineSpec spec) {
         EngineSpec.Repository configured = spec.repository();
         return new DockerRepository(
-                configured.channel(),
-                configured.url().orElse(""),
-                configured.fingerprint().orElse(""));
+                configured.channel().known().orElse("stable"),
+                configured.url().known().orElse(""),
+                configured.fingerprint().known().orElse(""));
     }
 
     /** Returns the repository URL, given the operating system's directory name on Docker's server. */

@@ -111,7 +111,8 @@ record EngineCheck(
             } else {
                 problems.addAll(unknownOptions(name, desired));
             }
-            if (hostToQuery == HostToQuery.IDENTICAL_HOST && desired.version().isPresent()) {
+            if (hostToQuery == HostToQuery.IDENTICAL_HOST
+                    && desired.version().known().isPresent()) {
                 checkVersionAvailable(EngineHost.of(context, engine), desired);
             }
         } catch (UserError e) {
@@ -140,13 +141,13 @@ record EngineCheck(
         SettingsChange change = new SettingsChange(host.name(), status, snapshot.setup(), before, after);
         boolean installs = hasStep(InstallEngine.class) && InstallEngine.isRequired(host, status, desired);
         if (swarmMember) {
-            String version = installs ? desired.version().orElse("") : status.binaryVersion();
+            String version = installs ? desired.version().known().orElse("") : status.binaryVersion();
             change.swarmProblem(version).ifPresent(problems::add);
         }
         if (!status.installed()) {
             InstallEngine.checkNoSnap(host, status);
             problems.addAll(unknownOptions(host.name(), desired));
-            if (installs && changesExistingNodes && desired.version().isPresent() && problems.isEmpty()) {
+            if (installs && changesExistingNodes && desired.version().known().isPresent() && problems.isEmpty()) {
                 checkVersionAvailable(host, desired);
             }
             return;
@@ -170,7 +171,7 @@ record EngineCheck(
                     .ifPresent(problems::add);
         }
         if (hasStep(UpdateDockerGroup.class)) {
-            DockerGroup.checkUsersExist(host, new TreeSet<>(desired.users()));
+            DockerGroup.checkUsersExist(host, new TreeSet<>(desired.users().known()));
         }
         if (!hasStep(ChangeEngineUser.class)) {
             ConfigureEngine.checkNoDataLoss(host.name(), status, before, after);
@@ -263,7 +264,7 @@ record EngineCheck(
      * as a typo and is fatal. Any other key is a warning, because a newer version may support it.
      */
     private static List<EngineProblem> unknownOptions(String host, EngineSpec desired) {
-        return desired.options().entries().keySet().stream()
+        return desired.options().known().entries().keySet().stream()
                 .filter(key -> !DaemonKeys.KNOWN.contains(key))
                 .map(key -> {
                     Optional<String> suggestion = NameSuggester.closest(key, new TreeSet<>(DaemonKeys.KNOWN));
@@ -319,7 +320,7 @@ record EngineCheck(
         HostFacts facts = host.facts();
         Optional<EngineInstaller> installer =
                 EngineSources.find(facts, desired).filter(found -> !(found instanceof EngineInstaller.FromFile));
-        Optional<String> version = desired.version();
+        Optional<String> version = desired.version().known();
         // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.matches(version.orElse(""), host.readStatus().binaryVersion())

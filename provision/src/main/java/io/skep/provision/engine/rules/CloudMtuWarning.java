@@ -6,7 +6,6 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
@@ -37,11 +36,13 @@ public final class CloudMtuWarning implements PlanCheck {
         List<String> names = new ArrayList<>();
         overlays.forEach((address, network) -> {
             if ((joining || context.change(address) instanceof Change.Create)
-                    && network.rawMtu() instanceof Value.Nothing) {
+                    && !network.mtu().isSet()) {
                 names.add(address.toString());
             }
         });
-        if (joining && overlays.values().stream().noneMatch(TopologyFacts.Network::ingress)) {
+        if (joining
+                && overlays.values().stream()
+                        .noneMatch(network -> network.ingress().mayBe(true))) {
             names.add("the default ingress network");
         }
         return names.isEmpty()

@@ -5,7 +5,6 @@ import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.spec.EngineSource;
@@ -49,17 +48,23 @@ public final class DataRootWarning implements PlanCheck {
     /** The version of a distribution's package is unknown here, unless the spec sets it. */
     static boolean storesImagesElsewhere(Entries spec) {
         EngineSpec engine = EngineSpec.of(spec);
-        if (spec.get("data_root") instanceof Value.Nothing
-                || engine.isRootless()
-                || engine.comesFrom(EngineSource.ARCHIVE)) {
+        if (!engine.dataRoot().isSet() || engine.isRootless() || engine.comesFrom(EngineSource.ARCHIVE)) {
             return false;
         }
         boolean classicDriver = engine.storageDriver()
+                .known()
                 .filter(driver -> !driver.equals("overlayfs"))
                 .isPresent();
         boolean recent = engine.version()
+                .known()
                 .map(Topic.CONTAINERD_STORE::covers)
                 .orElse(engine.comesFrom(EngineSource.DOCKER) || engine.comesFrom(EngineSource.SCRIPT));
-        return engine.knownOptions().features().containerdSnapshotter().orElse(recent && !classicDriver);
+        return engine.knownOptions()
+                .known()
+                .features()
+                .known()
+                .containerdSnapshotter()
+                .known()
+                .orElse(recent && !classicDriver);
     }
 }

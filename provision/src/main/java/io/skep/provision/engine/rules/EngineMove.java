@@ -74,10 +74,11 @@ record EngineMove(
     }
 
     private static Optional<String> requestedVersion(EngineSpec spec) {
-        Optional<String> archive = spec.archive().file().or(spec.archive()::url).or(spec.bundled()::archive);
+        Optional<String> archive =
+                spec.archive().file().known().or(spec.archive().url()::known).or(spec.bundled()::archive);
         return archive.flatMap(name -> ARCHIVE_NAME.matcher(name).results().findFirst())
                 .map(match -> match.group(1))
-                .filter(named -> EngineVersion.matches(spec.version().orElse(named), named))
-                .or(spec::version);
+                .filter(named -> EngineVersion.matches(spec.version().known().orElse(named), named))
+                .or(spec.version()::known);
     }
 }

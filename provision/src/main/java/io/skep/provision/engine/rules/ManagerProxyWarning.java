@@ -46,8 +46,10 @@ public final class ManagerProxyWarning implements PlanCheck {
         if (publicAddresses.isEmpty()) {
             return List.of();
         }
-        List<String> defaultNoProxy =
-                EngineSpec.of(spec(context, proxiedEngine.get())).proxy().noProxy();
+        List<String> defaultNoProxy = EngineSpec.of(spec(context, proxiedEngine.get()))
+                .proxy()
+                .noProxy()
+                .known();
         return List.of(Diagnostic.warning(
                         "Managers would be reached through the proxy",
                         context.describe(proxiedEngine.get())

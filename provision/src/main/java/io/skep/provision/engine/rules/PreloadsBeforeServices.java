@@ -9,9 +9,11 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.image.BuiltImages;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -54,9 +56,8 @@ public final class PreloadsBeforeServices implements OrderRule {
     }
 
     private static boolean mayBeInArchive(Entries service) {
-        return !BuiltImages.isBuilt(service.get("image"))
-                && Values.textOf(service, "image")
-                        .filter(image -> image.contains("@"))
-                        .isEmpty();
+        Value image = TopologyFacts.Service.of(service).image();
+        boolean hasDigest = Values.revealed(image) instanceof Value.Text(String name) && name.contains("@");
+        return !BuiltImages.isBuilt(image) && !hasDigest;
     }
 }

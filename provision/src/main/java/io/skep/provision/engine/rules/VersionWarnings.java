@@ -60,7 +60,8 @@ public final class VersionWarnings implements PlanCheck {
             return switch (note.topic()) {
                 // A version in the topology has a warning at its line.
                 case BROKEN ->
-                    fault(engine -> engine.spec().version().filter(note::covers).isEmpty());
+                    fault(engine ->
+                            engine.spec().version().known().filter(note::covers).isEmpty());
                 case FAULT -> fault(EngineMove::inSwarm);
                 case ROUTING_MESH ->
                     fault(EngineMove::inSwarm)
@@ -87,7 +88,7 @@ public final class VersionWarnings implements PlanCheck {
                 case FLUENTD_ASYNC_CONNECT ->
                     incompatible(
                             "Removed log option",
-                            spec -> Log.in(spec).options().entries().containsKey("fluentd-async-connect"),
+                            spec -> Log.in(spec).options().known().entries().containsKey("fluentd-async-connect"),
                             Kinds.SERVICE,
                             Kinds.SWARM);
                 case CONTAINERD_STORE, REFUSED_KEYS, SWARM_NFTABLES -> Optional.empty();
@@ -117,7 +118,7 @@ public final class VersionWarnings implements PlanCheck {
         private Optional<Diagnostic> encryption() {
             List<EngineMove> nodes =
                     engines.stream().filter(EngineMove::inSwarm).toList();
-            List<Address> networks = networks(Network::encrypted);
+            List<Address> networks = networks(network -> network.encrypted().is(true));
             String inside = hosts(nodes, node -> node.versions().anyMatch(note::covers));
             String outside = hosts(nodes, node -> node.versions().anyMatch(this::isOutside));
             boolean splits = nodes.size() > 1 && !inside.isEmpty() && !outside.isEmpty() && !networks.isEmpty();
@@ -168,7 +169,7 @@ public final class VersionWarnings implements PlanCheck {
         }
 
         private boolean entersWithout(EngineMove engine, String option) {
-            return enters(engine) && !engine.spec().options().entries().containsKey(option);
+            return enters(engine) && !engine.spec().options().known().entries().containsKey(option);
         }
 
         private boolean isOutside(String version) {

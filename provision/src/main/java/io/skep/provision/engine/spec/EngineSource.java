@@ -61,16 +61,17 @@ public enum EngineSource {
     /** Returns the errors in a block that names a file and its checksum. */
     public static List<String> validateFile(String name, EngineSpec.SourceFile block) {
         List<String> problems = new ArrayList<>();
-        Optional<String> url = block.url();
-        if (url.isPresent() == block.file().isPresent()) {
+        Optional<String> url = block.url().known();
+        if (url.isPresent() == block.file().known().isPresent()) {
             problems.add(
                     name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
         }
         url.filter(text -> !text.matches(URL_PATTERN))
                 .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as"
                         + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
-        if (!block.sha256().matches("[0-9A-Fa-f]{64}")) {
-            problems.add(name + ".sha256 " + (block.sha256().isEmpty() ? "is required" : "is not a SHA-256 checksum")
+        if (!block.sha256().known().orElse("").matches("[0-9A-Fa-f]{64}")) {
+            problems.add(name + ".sha256 "
+                    + (block.sha256().known().orElse("").isEmpty() ? "is required" : "is not a SHA-256 checksum")
                     + ". Set it to the 64 hexadecimal digits that sha256sum prints for the file");
         }
         return problems;

@@ -2,6 +2,8 @@ package io.skep.provision.engine.spec;
 
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
@@ -22,36 +24,35 @@ import java.util.TreeMap;
  * Entries} instead.
  *
  * @param source where the engine comes from; if empty, an existing engine is accepted wherever it came from
- * @param rootless the attribute as it is, even if {@code rootlessUser} is not known yet
  * @param variables the known values in {@code environment}
  * @param knownOptions those of the {@code options} that affect what skep does
  * @param running whether the engine runs, or must run
  * @param restartsFor the blocks of the host settings whose changes restart the engine or its host
  */
 public record EngineSpec(
-        Optional<String> version,
-        Optional<EngineSource> source,
+        MaybeKnown<String> version,
+        MaybeKnown<EngineSource> source,
         Repository repository,
         SourceFile archive,
         SourceFile script,
         Entries bundle,
-        OnFailure onFailure,
-        OnDestroy onDestroy,
-        String patchLevel,
-        Reboot reboot,
-        Optional<String> storageDriver,
-        Optional<String> dataRoot,
-        Optional<String> logDriver,
-        Entries environment,
-        @Named("environment") SortedMap<String, String> variables,
+        MaybeKnown<OnFailure> onFailure,
+        MaybeKnown<OnDestroy> onDestroy,
+        MaybeKnown<String> patchLevel,
+        @Default("needed") MaybeKnown<Reboot> reboot,
+        MaybeKnown<String> storageDriver,
+        MaybeKnown<String> dataRoot,
+        MaybeKnown<String> logDriver,
+        PartlyKnown<Entries> environment,
+        @Named("environment") PartlyKnown<SortedMap<String, String>> variables,
         Proxy proxy,
-        Entries options,
-        @Named("options") KnownOptions knownOptions,
-        Optional<String> hardening,
-        List<String> preload,
-        List<String> users,
-        Value rootless,
-        @Named("rootless") Optional<String> rootlessUser,
+        PartlyKnown<Entries> options,
+        @Named("options") PartlyKnown<KnownOptions> knownOptions,
+        MaybeKnown<String> hardening,
+        PartlyKnown<List<String>> preload,
+        PartlyKnown<List<String>> users,
+
+        @Named("rootless") MaybeKnown<String> rootlessUser,
         Optional<Entries> tls,
         @Named("tls") Listener listener,
         boolean running,
@@ -221,7 +222,6 @@ public record EngineSpec(
     /** The spec that sets nothing. */
     public static final EngineSpec NONE = of(Entries.NONE);
 
-    // In these three, the first constant is the default.
     public enum OnFailure {
         STOP,
         ROLLBACK
@@ -238,30 +238,31 @@ public record EngineSpec(
         NEVER
     }
 
-    public record Repository(@Default("stable") String channel, Optional<String> url, Optional<String> fingerprint) {}
+    public record Repository(
+            @Default("stable") MaybeKnown<String> channel, MaybeKnown<String> url, MaybeKnown<String> fingerprint) {}
 
-    public record SourceFile(Optional<String> file, Optional<String> url, String sha256) {}
+    public record SourceFile(MaybeKnown<String> file, MaybeKnown<String> url, MaybeKnown<String> sha256) {}
 
     public record Proxy(
-            Optional<String> http,
-            Optional<String> https,
-            List<String> noProxy,
+            MaybeKnown<String> http,
+            MaybeKnown<String> https,
+            PartlyKnown<List<String>> noProxy,
             @Named("no_proxy") Value rawNoProxy) {}
 
-    public record Listener(Optional<String> listen, List<String> sans) {}
+    public record Listener(MaybeKnown<String> listen, PartlyKnown<List<String>> sans) {}
 
     public record KnownOptions(
-            @Named("live-restore") boolean liveRestore,
-            @Default("true") boolean iptables,
-            @Default("true") boolean ip6tables,
-            @Named(FirewallBackend.KEY) String firewallBackend,
-            Features features) {}
+            @Named("live-restore") MaybeKnown<Boolean> liveRestore,
+            @Default("true") MaybeKnown<Boolean> iptables,
+            @Default("true") MaybeKnown<Boolean> ip6tables,
+            @Named(FirewallBackend.KEY) MaybeKnown<String> firewallBackend,
+            PartlyKnown<Features> features) {}
 
-    public record Features(@Named("containerd-snapshotter") Optional<Boolean> containerdSnapshotter) {}
+    public record Features(@Named("containerd-snapshotter") MaybeKnown<Boolean> containerdSnapshotter) {}
 
     /** The {@code bundle} block. Planning adds the name of the bundle's engine, as one of two kinds, and its SHA-256. */
     public record BundleBlock(
-            Optional<String> file, Optional<String> archive, Optional<String> packages, Optional<String> sha256) {
+            MaybeKnown<String> file, Optional<String> archive, Optional<String> packages, Optional<String> sha256) {
         private static final SpecReader<BundleBlock> READER = SpecReader.of(BundleBlock.class);
     }
 
@@ -275,33 +276,39 @@ public record EngineSpec(
 
     /** Returns the source to install from. */
     public EngineSource sourceOrDefault() {
-        return source.orElse(EngineSource.DISTRIBUTION);
+        return source.known().orElse(EngineSource.DISTRIBUTION);
     }
 
     /** Returns whether the spec names this source. */
     public boolean comesFrom(EngineSource candidate) {
-        return source.equals(Optional.of(candidate));
+        return source.is(candidate);
     }
 
     /** Returns whether an engine's version satisfies the spec, as any does if the spec names none. */
     public boolean allowsVersion(String actual) {
-        return version.map(constraint -> EngineVersion.matches(constraint, actual))
+        return version.known()
+                .map(constraint -> EngineVersion.matches(constraint, actual))
                 .orElse(true);
     }
 
     /** Returns whether the spec sets {@code rootless}, even if the value is not known yet. */
     public boolean isRootless() {
-        return !(rootless instanceof Nothing);
+        return rootlessUser.isSet();
+    }
+
+    /** Returns whether the spec has archives to load, or may turn out to. */
+    public boolean mayPreload() {
+        return !preload.known().isEmpty() || !preload.isComplete();
     }
 
     /** Returns whether a failed version change is rolled back to the previous version. */
     public boolean rollsBack() {
-        return onFailure == OnFailure.ROLLBACK;
+        return onFailure.is(OnFailure.ROLLBACK);
     }
 
     /** Returns the TLS listen address of a fully resolved spec, if it has one. */
     public Optional<ListenAddress> listenAddress() {
-        return listener.listen().flatMap(ListenAddress::parse);
+        return listener.listen().known().flatMap(ListenAddress::parse);
     }
 
     /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */

@@ -7,7 +7,6 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
@@ -48,9 +47,8 @@ public record PruneSpec(
 
     /** Returns the error in an engine's block, if it has one. */
     public static Optional<String> problem(Entries engine) {
-        Value block = engine.get(BLOCK);
-        if (OpaqueValues.containsSecret(block) || OpaqueValues.containsUnknown(block)) {
-            return Optional.of("the fields of prune cannot be sensitive or unknown until apply");
+        if (OpaqueValues.containsSecret(engine.get(BLOCK))) {
+            return Optional.of("the fields of prune cannot be sensitive");
         }
         PruneSpec spec = of(Values.entriesOf(engine, BLOCK));
         return spec.unusedFor.toSeconds() < 1

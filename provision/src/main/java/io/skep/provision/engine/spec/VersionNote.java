@@ -71,7 +71,7 @@ public record VersionNote(
 
     /** Returns a warning for each note that calls the version in an engine block broken. */
     public static List<Diagnostic> warnings(Address block, Entries body, SourceRange range) {
-        return EngineSpec.of(body).version().stream()
+        return EngineSpec.of(body).version().known().stream()
                 .flatMap(version -> all().stream().filter(note -> note.topic == Topic.BROKEN && note.covers(version)))
                 .map(note -> Diagnostic.warning(
                                 "Engine version has a known issue",

@@ -37,7 +37,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
     @Override
     public String title() {
         EngineSpec engine = EngineSpec.of(spec);
-        String user = engine.rootlessUser().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
+        String user = engine.rootlessUser().known().orElse(engine.isRootless() ? "an unprivileged user" : ROOT);
         return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
@@ -50,7 +50,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         EngineSpec desired = EngineSpec.of(context.resolve(spec));
-        Optional<String> user = desired.rootlessUser();
+        Optional<String> user = desired.rootlessUser().known();
         boolean userChanges = !user.equals(Rootless.readUser(host.connection()));
         EngineStatus status = host.readStatus();
         if (userChanges) {
@@ -74,7 +74,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
     private static List<String> findObstacles(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         List<String> obstacles = new ArrayList<>();
-        Optional<String> user = desired.rootlessUser();
+        Optional<String> user = desired.rootlessUser().known();
         if (user.isPresent() && !host.facts().usesSystemd()) {
             obstacles.add("the host does not use systemd");
         } else if (user.isPresent()) {
@@ -87,7 +87,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
                 obstacles.add("it has containers that would no longer be available");
             }
         });
-        Optional<String> dataRoot = desired.dataRoot();
+        Optional<String> dataRoot = desired.dataRoot().known();
         String owner = dataRoot.isEmpty()
                 ? ""
                 : host.connection().query(ownerCommand(dataRoot.get())).stdout().strip();
@@ -127,7 +127,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements StepOnH
     private static void installRootlessTools(EngineHost host, EngineStatus status, EngineSpec desired)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
-        EngineSource source = status.installed() && desired.source().isEmpty()
+        EngineSource source = status.installed() && desired.source().known().isEmpty()
                 ? EngineSources.detectOrigin(host.connection(), facts, desired).orElse(EngineSource.NONE)
                 : desired.sourceOrDefault();
         if (!(EngineSources.find(facts, desired, source).orElse(null)

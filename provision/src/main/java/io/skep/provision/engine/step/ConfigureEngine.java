@@ -95,6 +95,7 @@ public record ConfigureEngine(
         if (status.daemon().isEmpty()
                 && TopologyFacts.SwarmNode.of(context.outputs(address.node()))
                         .role()
+                        .known()
                         .isPresent()) {
             SwarmStateFiles.check(host, before);
         }

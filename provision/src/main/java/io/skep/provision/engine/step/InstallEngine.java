@@ -56,7 +56,11 @@ public record InstallEngine(
     @Override
     public String title() {
         return "Install Docker Engine "
-                + EngineSpec.of(spec).version().map(version -> version + " ").orElse("") + "on " + address.label();
+                + EngineSpec.of(spec)
+                        .version()
+                        .known()
+                        .map(version -> version + " ")
+                        .orElse("") + "on " + address.label();
     }
 
     @Override
@@ -72,7 +76,7 @@ public record InstallEngine(
         EngineHost host = EngineHost.of(context, address);
         Entries resolved = context.resolve(spec);
         EngineSpec desired = EngineSpec.of(resolved);
-        Optional<String> version = desired.version();
+        Optional<String> version = desired.version().known();
         EngineSnapshot snapshot = host.snapshot();
         EngineStatus before = snapshot.status();
         EngineStatus after = before;
@@ -166,7 +170,7 @@ public record InstallEngine(
         EngineInstaller installer = EngineSources.require(host.name(), facts, desired);
         checkOrigin(host, installer, status, desired);
         uploadFile(host, installer);
-        Optional<String> version = desired.version();
+        Optional<String> version = desired.version().known();
         VersionChangeCheck versionChange = new VersionChangeCheck(host, host.connection(), status, desired);
         if (!(installer instanceof EngineInstaller.FromFile)) {
             AvailableVersions cached = AvailableVersions.query(host, installer, facts, version, false);
@@ -207,7 +211,7 @@ public record InstallEngine(
     private static boolean needsReplacement(EngineHost host, EngineSpec desired)
             throws RemoteException, InterruptedException {
         Optional<EngineInstaller> installer =
-                desired.source().isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
+                desired.source().known().isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), desired);
         return installer.isPresent()
                 && !host.connection()
                         .query(
@@ -228,18 +232,18 @@ public record InstallEngine(
             return;
         }
         Optional<EngineSource> origin = EngineSources.detectOrigin(host.connection(), host.facts(), desired);
-        if (desired.source().isPresent()
+        if (desired.source().known().isPresent()
                 && origin.filter(installer.replaces()::contains).isPresent()) {
             host.context().progress("replacing the engine packages that came from another source");
             return;
         }
         String messagePrefix = host.name() + ": the existing Docker Engine " + before.binaryVersion()
                 + " was not installed from " + installer.source() + ", so skep cannot ";
-        if (desired.source().isPresent()) {
+        if (desired.source().known().isPresent()) {
             throw new UserError(messagePrefix + "replace it. Set source = \"none\" to keep it, or remove it manually");
         }
         throw new UserError(messagePrefix + "change it to "
-                + desired.version().orElse("another version") + ". Set "
+                + desired.version().known().orElse("another version") + ". Set "
                 + origin.map(source -> "source = \"" + source.keyword() + "\"")
                         .orElse("version = \"" + before.binaryVersion() + "\"")
                 + ", or change the engine manually");
@@ -285,7 +289,7 @@ public record InstallEngine(
             EngineHost host, EngineStatus status, EngineSpec desired, boolean firstInstall)
             throws RemoteException, InterruptedException {
         EngineSpec expected = firstInstall ? desired : EngineSpec.NONE;
-        Optional<String> version = desired.version();
+        Optional<String> version = desired.version().known();
         boolean restarts = !status.isOperational() || status.needsRestart();
         Optional<String> problem = restarts ? host.restart(expected, false) : host.checkHealth(status, expected);
         EngineStatus verified = status;
@@ -404,7 +408,13 @@ public record InstallEngine(
         }
 
         private boolean isStoreConfigured() throws RemoteException, InterruptedException {
-            return spec.knownOptions().features().containerdSnapshotter().isPresent()
+            return spec.knownOptions()
+                            .known()
+                            .features()
+                            .known()
+                            .containerdSnapshotter()
+                            .known()
+                            .isPresent()
                     || host.readFiles()
                             .daemonJson()
                             .path(FEATURES)

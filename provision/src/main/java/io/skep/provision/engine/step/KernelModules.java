@@ -29,8 +29,13 @@ final class KernelModules {
 
     /** Does nothing on other systems, or if the engine is configured not to use iptables. */
     static void ensure(EngineHost host, HostFacts facts, EngineSpec spec) throws RemoteException, InterruptedException {
-        boolean usesIptables = spec.knownOptions().iptables()
-                && !spec.knownOptions().firewallBackend().equals("nftables");
+        boolean usesIptables = spec.knownOptions().require().iptables().mayBe(true)
+                && !spec.knownOptions()
+                        .require()
+                        .firewallBackend()
+                        .known()
+                        .orElse("")
+                        .equals("nftables");
         if (!usesIptables
                 || !SYSTEMS.contains(facts.system())
                 || !facts.version().matches("[1-9]\\d(\\..*)?")) {

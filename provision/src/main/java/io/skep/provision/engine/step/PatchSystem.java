@@ -43,7 +43,7 @@ public record PatchSystem(
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         EngineSpec desired = EngineSpec.of(context.resolve(spec));
-        String level = desired.patchLevel();
+        String level = desired.patchLevel().require().orElse("");
         if (SystemPatches.readLevel(host.connection()).equals(level)) {
             return Entries.NONE;
         }
@@ -58,9 +58,9 @@ public record PatchSystem(
         }
         upgrade(host);
 
-        boolean rebootRequired = desired.reboot() == EngineSpec.Reboot.ALWAYS
+        boolean rebootRequired = desired.reboot().get() == EngineSpec.Reboot.ALWAYS
                 || host.connection().query(SystemPatches.REBOOT_REQUIRED).isSuccess();
-        if (rebootRequired && desired.reboot() == EngineSpec.Reboot.NEVER) {
+        if (rebootRequired && desired.reboot().get() == EngineSpec.Reboot.NEVER) {
             context.progress("warning: " + host.name() + " keeps running the old software until it is rebooted");
         } else if (rebootRequired) {
             context.progress("note: rebooting " + host.name());

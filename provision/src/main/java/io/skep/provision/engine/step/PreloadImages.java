@@ -48,7 +48,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         List<String> loaded = new ArrayList<>();
-        List<String> archives = EngineSpec.of(context.resolve(spec)).preload();
+        List<String> archives = EngineSpec.of(context.resolve(spec)).preload().require();
         OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
         // An archive may take a tag from a later one, which must then be there to take it back.
         for (String archive : archives) {

@@ -51,7 +51,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements StepOn
         // directory.
         removedSettings.put(
                 EngineSpec.OPTIONS,
-                engine.options().with("features", Value.NOTHING).with("userns-remap", Value.NOTHING));
+                engine.options().known().with("features", Value.NOTHING).with("userns-remap", Value.NOTHING));
         EngineFiles after = host.desiredFiles(before, Entries.NONE, new Entries(removedSettings), false);
         if (!after.equals(before)) {
             after.write(host.connection(), before);

@@ -55,6 +55,7 @@ public record UninstallEngine(Address address, Entries spec) implements StepOnHo
         }
         context.progress("note: images and volumes remain in "
                 + engine.dataRoot()
+                        .known()
                         .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
                         .orElse("/var/lib/docker"));
         return Entries.NONE;

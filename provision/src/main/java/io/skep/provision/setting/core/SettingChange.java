@@ -72,7 +72,7 @@ public final class SettingChange {
             controls.notified().stream()
                     // One that cannot reload restarts instead.
                     .filter(unit -> !facts.has("reloads", unit)
-                            || controls.restart().stream()
+                            || controls.restart().known().stream()
                                     .map(SettingControls::unit)
                                     .anyMatch(unit::equals))
                     .forEach(unit -> change.interrupts(unit, "restart"));
@@ -323,8 +323,9 @@ public final class SettingChange {
         guard.end(all);
         if (acts) {
             controls.reload()
+                    .known()
                     .forEach(unit -> all.run("if_changed", "refresh_unit", "reload", SettingControls.unit(unit)));
-            controls.restart().stream()
+            controls.restart().known().stream()
                     .filter(unit -> !SettingControls.isEngineUnit(unit))
                     .forEach(unit -> all.run("if_changed", "refresh_unit", "restart", SettingControls.unit(unit)));
             markers.forEach(marker -> all.run("if_changed", "mark", id, marker));

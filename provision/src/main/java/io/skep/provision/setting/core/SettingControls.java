@@ -7,6 +7,8 @@ import static io.skep.provision.setting.core.SettingKind.SET;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.schema.Type;
@@ -24,11 +26,11 @@ import java.util.stream.Stream;
 public record SettingControls(
         String host,
         Optional<List<String>> hosts,
-        Optional<Boolean> beforeEngine,
-        @Default("1") int batch,
-        List<String> reload,
-        List<String> restart,
-        boolean reboot) {
+        MaybeKnown<Boolean> beforeEngine,
+        @Default("1") MaybeKnown<Integer> batch,
+        PartlyKnown<List<String>> reload,
+        PartlyKnown<List<String>> restart,
+        MaybeKnown<Boolean> reboot) {
 
     public static final String HOSTS = "hosts";
 
@@ -54,9 +56,11 @@ public record SettingControls(
                 hosts(
                         "Addresses of hosts or modules, \"role=ROLE\" and \"label=KEY=VALUE\". A host needs one match. Default: all."),
                 optional(
-                        "before_engine",
-                        FLAG,
-                        "Whether to come before the host's engine, or after it. Default: " + precedesEngine + "."),
+                                "before_engine",
+                                FLAG,
+                                "Whether to come before the host's engine, or after it. Default: " + precedesEngine
+                                        + ".")
+                        .neededToPlan(),
                 BATCH,
                 optional("reload", SET, "Units to reload after a change."),
                 optional(
@@ -64,9 +68,10 @@ public record SettingControls(
                         SET,
                         "Units to restart after a change. For \"docker.service\", the node is drained first."),
                 optional(
-                        "reboot",
-                        FLAG,
-                        "Whether to reboot after a change, with the node drained first. Default: false."));
+                                "reboot",
+                                FLAG,
+                                "Whether to reboot after a change, with the node drained first. Default: false.")
+                        .neededToPlan());
     }
 
     /** Returns a unit's full name. */
@@ -94,17 +99,17 @@ public record SettingControls(
 
     /** Returns the units that the change itself reloads or restarts. */
     public List<String> notified() {
-        return Stream.concat(reload.stream(), restart.stream())
+        return Stream.concat(reload.known().stream(), restart.known().stream())
                 .filter(name -> !isEngineUnit(name))
                 .map(SettingControls::unit)
                 .toList();
     }
 
     public boolean restartsEngine() {
-        return restart.stream().anyMatch(SettingControls::isEngineUnit);
+        return restart.known().stream().anyMatch(SettingControls::isEngineUnit);
     }
 
     public boolean interruptsEngine() {
-        return reboot || restartsEngine();
+        return reboot.is(true) || restartsEngine();
     }
 }

@@ -64,13 +64,21 @@ public record SettingKind(
     /** Turns a block into its opposite, which is another setting with a record of its own. */
     public static final Attribute ABSENT = Attribute.optional(
                     "absent", FLAG, "Whether it must not exist. Default: false.")
-            .replacing();
+            .replacing()
+            .neededToPlan();
 
     /** Returns a kind whose record has a component for each field that it reads. */
     public static <T extends Record & Setting> SettingKind of(
             String keyword, String plural, Class<T> type, Schema schema, Trait... traits) {
         return new SettingKind(
-                keyword, plural, schema, SpecReader.of(type)::read, spec -> spec, Set.of(traits), Set.of(), Set.of());
+                keyword,
+                plural,
+                schema,
+                SpecReader.of(type)::readKnownParts,
+                spec -> spec,
+                Set.of(traits),
+                Set.of(),
+                Set.of());
     }
 
     /** Adds the field {@code absent}, with which another class takes over. */
@@ -80,7 +88,7 @@ public record SettingKind(
                 keyword,
                 plural,
                 schema.withAttributes(List.of(ABSENT)),
-                spec -> isAbsent(spec) ? absent.read(spec) : reader.apply(spec),
+                spec -> isAbsent(spec) ? absent.readKnownParts(spec) : reader.apply(spec),
                 normalizer,
                 traits,
                 controls,

@@ -60,16 +60,16 @@ public final class SettingProblems {
     }
 
     private void checkControls(SettingControls controls) {
-        match("restart", controls.restart().stream(), UNIT, "the name of a unit");
-        match("reload", controls.reload().stream(), UNIT, "the name of a unit");
+        match("restart", controls.restart().known().stream(), UNIT, "the name of a unit");
+        match("reload", controls.reload().known().stream(), UNIT, "the name of a unit");
         require(
                 "reload",
-                controls.reload().stream().noneMatch(SettingControls::isEngineUnit),
+                controls.reload().known().stream().noneMatch(SettingControls::isEngineUnit),
                 "A reload may restart the engine. Write restart = [\"docker.service\"], which drains the node first.");
-        require("batch", controls.batch() > 0, "\"batch\" must be at least 1.");
+        require("batch", controls.batch().known().orElse(1) > 0, "\"batch\" must be at least 1.");
         require(
                 "before_engine",
-                !controls.interruptsEngine() || controls.beforeEngine().orElse(true),
+                !controls.interruptsEngine() || controls.beforeEngine().known().orElse(true),
                 "A setting that restarts the engine or the host comes before the engine. Remove \"before_engine\".");
     }
 

@@ -50,7 +50,9 @@ public record ResticSetting(EngineSpec.SourceFile archive) implements Setting {
 
     public InstallerFile file() {
         return new InstallerFile(
-                archive.url().or(archive::file).orElse(""), archive.url().isPresent(), archive.sha256());
+                archive.url().known().or(archive.file()::known).orElse(""),
+                archive.url().known().isPresent(),
+                archive.sha256().known().orElse(""));
     }
 
     @Override

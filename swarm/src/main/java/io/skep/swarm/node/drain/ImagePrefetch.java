@@ -62,7 +62,7 @@ public final class ImagePrefetch {
             throws RemoteException, InterruptedException {
         boolean shared = context.findByOutput(Kinds.SERVICE, "service_id", service.id()).stream()
                 .anyMatch(address -> context.observed(address) instanceof Observed.Present present
-                        && ServiceSpec.of(present.values()).registryAuth());
+                        && ServiceSpec.of(present.values()).registryAuth().is(true));
         return shared ? Registry.authFor(context, image) : RegistryAuth.NONE;
     }
 }

@@ -72,10 +72,10 @@ public record ApplyNodeSettings(
         NodeSpec settings = NodeSpec.of(desired);
         ObjectNode labels = current.withObjectProperty("Labels");
         OwnerLabels.remove(labels, removedLabels);
-        settings.labels().forEach(labels::put);
-        if (settings.exclusive()) {
+        settings.labels().known().forEach(labels::put);
+        if (settings.exclusive().is(true)) {
             labels.retain(labels.propertyNames().stream()
-                    .filter(key -> settings.labels().containsKey(key) || LocalVolumeSpec.isGate(key))
+                    .filter(key -> settings.labels().known().containsKey(key) || LocalVolumeSpec.isGate(key))
                     .toList());
         }
         new DocumentWriter(desired, current).text("availability", "Availability");

@@ -104,7 +104,7 @@ public record JoinNode(Address address, Entries spec) implements ClusterStep.OnH
 
     private void join(ApplyContext context, EngineApi engine) throws RemoteException, InterruptedException {
         NodeAddresses addresses = NodeAddresses.of(context, host(), spec);
-        String availability = NodeSpec.of(context.resolve(spec)).availability();
+        String availability = NodeSpec.of(context.resolve(spec)).availability().get();
         JoinParameters parameters =
                 JoinParameters.fetch(context, NodeSpec.of(spec).isManager());
         try {

@@ -59,7 +59,7 @@ public final class NodeDocument {
                 || mayBeLocked(target.stored().orElse(Entries.NONE))) {
             values.put(LOCKED, Values.bool(locked));
         }
-        if (NodeSpec.of(target.desired().orElse(reference)).exclusive()) {
+        if (NodeSpec.of(target.desired().orElse(reference)).exclusive().is(true)) {
             values.put(OTHER_LABELS, Values.texts(unmanagedLabels(entry.labels(), target)));
         }
         // The API does not report these. The addresses matter only when the node joins.
@@ -80,7 +80,8 @@ public final class NodeDocument {
                 new TreeSet<>(OwnerLabels.userLabels(labels).entries().keySet());
         Stream.of(target.desired(), target.stored())
                 .flatMap(Optional::stream)
-                .forEach(spec -> keys.removeAll(NodeSpec.of(spec).labels().keySet()));
+                .forEach(spec ->
+                        keys.removeAll(NodeSpec.of(spec).labels().known().keySet()));
         return List.copyOf(keys);
     }
 

@@ -49,7 +49,7 @@ public record LocalVolumes(List<String> names) {
     /** Finds the local data that a service mounts before an update, and no longer mounts after it, even if declared. */
     public static LocalVolumes unmountedBy(ServiceSpec before, ServiceSpec after) {
         Set<String> kept = after.mounts().stream()
-                .flatMap(mount -> mount.source().stream())
+                .flatMap(mount -> mount.source().known().stream())
                 .collect(Collectors.toSet());
         return of(before, source -> !kept.contains(source));
     }
@@ -58,13 +58,13 @@ public record LocalVolumes(List<String> names) {
         boolean sensitive = OpaqueValues.containsSecret(service.rawMounts());
         List<String> names = new ArrayList<>();
         service.mounts().forEach(mount -> {
-            String source = mount.source().orElse(mount.rawSource() instanceof Value.Masked ? SENSITIVE : "");
+            String source = mount.source().known().orElse(mount.rawSource() instanceof Value.Masked ? SENSITIVE : "");
             boolean local = isLocal(new TaskTemplate.Mount(
                     mount.type(),
                     source,
-                    mount.readOnly(),
-                    mount.volume().driver(),
-                    mount.volume().options().getOrDefault("type", "")));
+                    mount.readOnly().is(true),
+                    mount.volume().driver().known().orElse(""),
+                    mount.volume().options().known().getOrDefault("type", "")));
             if (local && sourceFilter.test(source)) {
                 names.add(sensitive ? SENSITIVE : source);
             }

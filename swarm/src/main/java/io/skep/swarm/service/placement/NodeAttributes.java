@@ -1,6 +1,8 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
@@ -11,7 +13,6 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.NodeView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,11 +25,11 @@ public final class NodeAttributes {
 
     /** What a node, its engine or its host declares. It is read without a schema, because an unknown value has no default. */
     private record Declared(
-            Optional<String> name,
-            Optional<String> role,
-            Optional<String> availability,
+            MaybeKnown<String> name,
+            MaybeKnown<String> role,
+            MaybeKnown<String> availability,
             Value labels,
-            @Named("labels") Map<String, String> knownLabels) {}
+            @Named("labels") PartlyKnown<Map<String, String>> knownLabels) {}
 
     private NodeAttributes() {}
 
@@ -36,8 +37,8 @@ public final class NodeAttributes {
     public static void putSpec(ObjectNode node, Entries values, List<Difference> differences) {
         ObjectNode spec = node.withObject("/Spec");
         Declared declared = READER.read(values);
-        spec.put("Role", declared.role().orElse(null));
-        spec.put("Availability", declared.availability().orElse(null));
+        spec.put("Role", declared.role().known().orElse(null));
+        spec.put("Availability", declared.availability().known().orElse(null));
         putLabels(spec, values, differences);
     }
 
@@ -53,7 +54,8 @@ public final class NodeAttributes {
         OwnerLabels.remove(labels, OwnerLabels.removedLabels(differences));
         if (desired instanceof Entries(var entries)) {
             entries.keySet()
-                    .forEach(key -> labels.put(key, declared.knownLabels().get(key)));
+                    .forEach(key ->
+                            labels.put(key, declared.knownLabels().known().get(key)));
         }
     }
 
@@ -61,7 +63,7 @@ public final class NodeAttributes {
     public static NodeView declared(Entries host, Entries engine, Entries node) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.putObject("Description")
-                .put("Hostname", READER.read(host).name().orElse(null));
+                .put("Hostname", READER.read(host).name().known().orElse(null));
         putLabels(document.withObject("/Description/Engine"), engine, List.of());
         putSpec(document, node, List.of());
         return new NodeView(document);

@@ -1,7 +1,6 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.PortConfig;
 import io.skep.swarm.document.SwarmService;
@@ -75,10 +74,12 @@ public record Placement(List<Constraint> constraints, List<Platform> platforms, 
     public static Placement of(ServiceSpec service) {
         return new Placement(
                 parse(service.constraints()),
-                OpaqueValues.containsUnknown(service.rawPlatforms())
+                !service.platforms().isComplete()
                         ? List.of()
-                        : service.platforms().stream().map(Platform::parse).toList(),
-                service.maxPerNode(),
+                        : service.platforms().known().stream()
+                                .map(Platform::parse)
+                                .toList(),
+                service.maxPerNode().known().orElse(0L),
                 TaskClaim.of(service));
     }
 

@@ -48,10 +48,13 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
         ServiceSpec.Reservations reservations = service.resources().reservations();
         return new TaskClaim(
                 reservations.nanoCpus(),
-                reservations.memory(),
+                reservations.memory().known().orElse(0L),
                 service.ports().stream()
-                        .filter(port -> port.isHostMode() && port.published().orElse(0L) != 0)
-                        .map(port -> port.published().orElseThrow() + "/" + port.protocol())
+                        .filter(port -> port.isHostMode()
+                                && port.published().known().orElse(0L) != 0
+                                && !port.protocol().isUnknown())
+                        .map(port ->
+                                port.published().get() + "/" + port.protocol().get())
                         .collect(Collectors.toSet()));
     }
 

@@ -45,10 +45,10 @@ final class ConnectivityCheck {
             checkRoutingMesh(context, name, ingressPorts);
         }
         SortedSet<Address> hosts = hostsOf(context, snapshot);
-        if (spec.hasVirtualIp() && !spec.plainNetworks().isEmpty()) {
+        if (spec.hasVirtualIp() && !spec.plainNetworks().require().isEmpty()) {
             warnIfVirtualIpUnsupported(context, name, hosts);
         }
-        if (!spec.plainNetworks().isEmpty()) {
+        if (!spec.plainNetworks().require().isEmpty()) {
             DnsProbe.check(context, name, snapshot);
         }
         for (Port port : spec.ports()) {
@@ -56,7 +56,8 @@ final class ConnectivityCheck {
                 boolean isShadowed = spec.ports().stream()
                         .anyMatch(other -> other.sharesHostTargetWith(port) && Port.ORDER.compare(other, port) > 0);
                 String advice = isShadowed
-                        ? "Docker Engine publishes only one host-mode port for the target " + port.target()
+                        ? "Docker Engine publishes only one host-mode port for the target "
+                                + port.target().get()
                         : listenAdvice(port);
                 for (Address host : hosts) {
                     warnIfPortUnreachable(context, name, host, port, advice);
@@ -104,8 +105,8 @@ final class ConnectivityCheck {
     private static void warnIfPortUnreachable(ApplyContext context, String name, Address host, Port port, String advice)
             throws InterruptedException {
         Optional<String> address = NodeOutputs.stored(context, host.node()).address();
-        Optional<Long> published = port.published();
-        if (address.isEmpty() || published.isEmpty() || !port.protocol().equals("tcp")) {
+        Optional<Long> published = port.published().require();
+        if (address.isEmpty() || published.isEmpty() || !port.protocol().get().equals("tcp")) {
             return;
         }
         Backoff backoff = context.backoff(TIMEOUT, POLL_INTERVAL);
@@ -125,7 +126,7 @@ final class ConnectivityCheck {
     }
 
     private static String listenAdvice(Port port) {
-        return "Check that the application listens on port " + port.target();
+        return "Check that the application listens on port " + port.target().get();
     }
 
     private static boolean connects(ReadOnlyConnection host, String address, long port)
@@ -171,6 +172,6 @@ final class ConnectivityCheck {
     }
 
     private static String formatPublishedPort(Port port) {
-        return port.published().map(String::valueOf).orElse("(any)");
+        return port.published().require().map(String::valueOf).orElse("(any)");
     }
 }

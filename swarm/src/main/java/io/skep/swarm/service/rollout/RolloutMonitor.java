@@ -74,9 +74,10 @@ final class RolloutMonitor {
             Consumer<String> progressListener) {
         ServiceSpec spec = ServiceSpec.of(values);
         this.service = service;
-        this.progressTimeout = spec.progressTimeout();
+        this.progressTimeout = spec.progressTimeout().get();
         // A task that is stopping holds its port and its reservations until it has ended.
-        this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT).plus(spec.stopGracePeriod());
+        this.schedulingTimeout = TimeLimits.scale(SCHEDULING_TIMEOUT)
+                .plus(spec.stopGracePeriod().require().orElse(Duration.ZERO));
         this.job = spec.mode().isJob();
         this.global = spec.mode().isGlobal();
         String restartCondition = spec.restartCondition().orElse("any");

@@ -38,12 +38,13 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
             EngineReader manager, ApplyContext context, Address address, Entries spec, String currentImage)
             throws RemoteException, InterruptedException {
         ServiceSpec service = ServiceSpec.of(spec);
-        ImageName image = new ImageName(service.image().isEmpty() ? currentImage : service.image());
+        ImageName image = new ImageName(
+                service.image().require().filter(name -> !name.isEmpty()).orElse(currentImage));
         if (image.isBuilt()) {
             return new ServiceRequestOptions(spec, RegistryAuth.NONE);
         }
-        RegistryAuth auth = service.registryAuth() ? auth(context, image) : RegistryAuth.NONE;
-        if (!service.resolveImage().shouldResolveOnApply(image, currentImage)
+        RegistryAuth auth = service.registryAuth().get() ? auth(context, image) : RegistryAuth.NONE;
+        if (!service.resolveImage().get().shouldResolveOnApply(image, currentImage)
                 || usesPreloaded(context, service, image)) {
             return new ServiceRequestOptions(spec, auth);
         }
@@ -85,7 +86,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
     }
 
     private static boolean usesPreloaded(ApplyContext context, ServiceSpec service, ImageName image) {
-        return service.resolveImage() == ImagePolicy.CHANGED
+        return service.resolveImage().get() == ImagePolicy.CHANGED
                 && context.preloadStatus(image.text()) == PreloadStatus.PRELOADED;
     }
 

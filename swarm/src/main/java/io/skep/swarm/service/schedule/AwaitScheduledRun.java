@@ -34,8 +34,8 @@ public record AwaitScheduledRun(Address address, Entries spec) implements Object
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Backoff backoff =
-                context.backoff(ServiceSpec.of(context.resolve(spec)).progressTimeout(), Duration.ofSeconds(1));
+        Backoff backoff = context.backoff(
+                ServiceSpec.of(context.resolve(spec)).progressTimeout().get(), Duration.ofSeconds(1));
         while (Managers.execute(context, this::isRunning)) {
             if (!backoff.awaitNext()) {
                 context.progress("warning: the update stops the run of " + dockerName()

@@ -29,7 +29,7 @@ final class ContainerMapper {
 
     static void write(ObjectNode container, Entries spec) {
         ServiceSpec service = ServiceSpec.of(spec);
-        String image = service.image();
+        String image = service.image().require().orElse("");
         // Keep the current value if it is the desired image plus a digest that the engine added.
         if (!image.isEmpty()
                 && !withoutDigest(container.path("Image").asString(""), image).equals(image)) {
@@ -37,21 +37,23 @@ final class ContainerMapper {
         }
         if (spec.entries().containsKey("env")) {
             List<String> lines = new ArrayList<>();
-            service.env().forEach((name, text) -> lines.add(name + "=" + text));
+            service.env().require().forEach((name, text) -> lines.add(name + "=" + text));
             DocumentWriter.putList(container, "Env", lines);
         }
         writeMounts(container, spec);
-        writeHealthcheck(container, spec, service.health().command());
+        writeHealthcheck(container, spec, service.health().command().require());
     }
 
     static void read(JsonNode container, Entries reference, ObservedValues values) {
         ServiceSpec service = ServiceSpec.of(reference);
         ServiceBlocks blocks = ServiceBlocks.of(reference);
         String image = container.path("Image").asString("");
-        values.put("image", Values.text(withoutDigest(image, service.image())))
-                .put("env", readEnv(container.path("Env"), blocks.env()));
+        values.put(
+                        "image",
+                        Values.text(withoutDigest(image, service.image().known().orElse(""))))
+                .put("env", readEnv(container.path("Env"), blocks.env().known()));
         readMounts(container, reference, values);
-        readHealthcheck(container, blocks.health(), service.health().command(), values);
+        readHealthcheck(container, blocks.health(), service.health().command().known(), values);
     }
 
     /**
@@ -153,6 +155,6 @@ final class ContainerMapper {
     }
 
     private static String mountTarget(Entries mount) {
-        return ServiceSpec.Mount.of(mount).target();
+        return ServiceSpec.Mount.of(mount).target().known().orElse("");
     }
 }

@@ -30,11 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class FileMapper {
 
     static final Attribute CREDENTIAL_CONFIG = Attribute.optional(
-            "config", new Type.Reference(Kinds.CONFIG), "The config that holds the credential spec: config.NAME.");
+                    "config",
+                    new Type.Reference(Kinds.CONFIG),
+                    "The config that holds the credential spec: config.NAME.")
+            .neededToPlan();
     private static final String CREDENTIAL_BLOCK = "credential_spec";
     private static final String RUNTIME = "Runtime";
     private static final Comparator<Entries> BY_TARGET =
-            Comparator.comparing(file -> ContentFile.of(file).target().orElse(""));
+            Comparator.comparing(file -> ContentFile.of(file).target().known().orElse(""));
 
     private FileMapper() {}
 
@@ -53,18 +56,19 @@ final class FileMapper {
 
     private static Entries normalizeFile(Entries block, ContentKind kind) {
         ContentFile file = ContentFile.of(block);
-        String name = file.source().isEmpty()
-                ? ""
-                : Address.parseReference(kind.keyword(), file.source()).name();
-        Entries normalized = block.with(
-                        "target", Values.text(file.target().orElse(kind == ContentKind.SECRET ? name : "/" + name)))
-                .with("mode", Values.text(formatOctal(Integer.parseInt(file.mode(), 8))));
-        for (String field : List.of("target", "mode")) {
-            if (block.get(field) instanceof Value.Later unknown) {
-                normalized = normalized.with(field, unknown);
-            }
-        }
-        return normalized;
+        String name = file.source()
+                .known()
+                .map(source -> Address.parseReference(kind.keyword(), source).name())
+                .orElse("");
+        Entries targeted = file.target().isUnknown()
+                ? block
+                : block.with(
+                        "target",
+                        Values.text(file.target().known().orElse(kind == ContentKind.SECRET ? name : "/" + name)));
+        return file.mode()
+                .known()
+                .map(mode -> targeted.with("mode", Values.text(formatOctal(Integer.parseInt(mode, 8)))))
+                .orElse(targeted);
     }
 
     /**
@@ -85,20 +89,20 @@ final class FileMapper {
             }
             for (Entries block : blocks(spec, kind)) {
                 ContentFile file = ContentFile.of(block);
-                ObjectOutputs content = ObjectOutputs.of(
-                        contents.getOrDefault(kind, Map.of()).getOrDefault(file.source(), Entries.NONE));
+                ObjectOutputs content = ObjectOutputs.of(contents.getOrDefault(kind, Map.of())
+                        .getOrDefault(file.source().known().orElse(""), Entries.NONE));
                 ObjectNode document = DocumentWriter.copyOfElement(
                         container.path(fieldPrefix(kind) + "s"),
                         existing -> existing.has("File")
                                 && existing.at("/File/Name")
                                         .asString("")
-                                        .equals(file.target().orElse("")));
+                                        .equals(file.target().known().orElse("")));
                 documents.add(document);
                 document.withObjectProperty("File")
-                        .put("Name", file.target().orElse(""))
-                        .put("UID", file.uid())
-                        .put("GID", file.gid())
-                        .put("Mode", Integer.parseInt(file.mode(), 8));
+                        .put("Name", file.target().known().orElse(""))
+                        .put("UID", file.uid().get())
+                        .put("GID", file.gid().get())
+                        .put("Mode", Integer.parseInt(file.mode().get(), 8));
                 document.put(fieldPrefix(kind) + "ID", content.id().orElse(""))
                         .put(fieldPrefix(kind) + "Name", content.name().orElse(""));
             }
@@ -164,6 +168,7 @@ final class FileMapper {
         Optional<ObjectOutputs> desired = spec.privileges()
                 .credentialSpec()
                 .config()
+                .known()
                 .map(source -> ObjectOutputs.of(configs.getOrDefault(source, Entries.NONE)));
         if (desired.isPresent()) {
             container

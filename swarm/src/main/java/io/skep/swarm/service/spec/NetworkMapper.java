@@ -68,8 +68,8 @@ final class NetworkMapper {
         ObjectNode document = existing.deepCopy();
         document.put("Target", id);
         spec.attachment(reference).ifPresent(block -> {
-            DocumentWriter.putList(document, "Aliases", sorted(block.aliases()));
-            DocumentWriter.putMap(document, "DriverOpts", block.options());
+            DocumentWriter.putList(document, "Aliases", sorted(block.aliases().require()));
+            DocumentWriter.putMap(document, "DriverOpts", block.options().require());
         });
         return document;
     }
@@ -93,7 +93,7 @@ final class NetworkMapper {
             boolean hasNoSettings = existing.path("Aliases").isEmpty()
                     && existing.path("DriverOpts").isEmpty();
             if (spec.attachment(reference).isEmpty()
-                    && (hasNoSettings || spec.plainNetworks().contains(reference))) {
+                    && (hasNoSettings || spec.plainNetworks().known().contains(reference))) {
                 plainNetworks.add(reference);
             } else {
                 blocks.add(new ObservedValues()
@@ -122,6 +122,9 @@ final class NetworkMapper {
     }
 
     private static List<Entries> sortBySource(List<Entries> blocks) {
-        return ServiceBlocks.sorted(blocks, Attachment::of, Comparator.comparing(Attachment::source));
+        return ServiceBlocks.sorted(
+                blocks,
+                Attachment::of,
+                Comparator.comparing(block -> block.source().known().orElse("")));
     }
 }

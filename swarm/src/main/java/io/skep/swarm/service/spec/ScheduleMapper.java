@@ -28,7 +28,7 @@ final class ScheduleMapper {
         }
         String replicas = values.get("replicas") instanceof Value.Nothing
                 ? labels.path(JobLabels.REPLICAS).asString("1")
-                : Long.toString(spec.replicas());
+                : Long.toString(spec.replicas().get());
         labels.put(JobLabels.SCHEDULE, spec.schedule().get())
                 .put(JobLabels.TIME_ZONE, spec.timeZone().orElse(Cron.DEFAULT_ZONE))
                 .put(JobLabels.REPLICAS, replicas)

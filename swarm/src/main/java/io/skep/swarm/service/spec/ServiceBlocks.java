@@ -1,5 +1,6 @@
 package io.skep.swarm.service.spec;
 
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ record ServiceBlocks(
         List<Entries> network,
         List<Entries> secret,
         List<Entries> config,
-        Entries env,
+        PartlyKnown<Entries> env,
         Entries health,
         Entries restart,
         Entries update,

@@ -2,7 +2,7 @@ package io.skep.swarm.service.spec;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -46,8 +46,9 @@ public final class ServiceDocument {
 
     /** Shortens each ulimit with equal soft and hard limits to a single number. */
     private static Entries normalizeUlimits(Entries body) {
-        TreeMap<String, String> limits = new TreeMap<>(ServiceSpec.of(body).ulimits());
-        if (limits.isEmpty() || OpaqueValues.containsUnknown(body.get("ulimits"))) {
+        PartlyKnown<Map<String, String>> given = ServiceSpec.of(body).ulimits();
+        TreeMap<String, String> limits = new TreeMap<>(given.known());
+        if (limits.isEmpty() || !given.isComplete()) {
             return body;
         }
         limits.replaceAll((_, amounts) -> ListCodec.shortenLimit(amounts));
@@ -128,10 +129,12 @@ public final class ServiceDocument {
         ServiceSpec service = ServiceSpec.of(body);
         Entries spec = service.mode().isGlobal() ? body.with("replicas", Value.NOTHING) : body;
         if (service.mode() == ServiceMode.REPLICATED_JOB
-                && service.maxConcurrent().isEmpty()) {
+                && !service.maxConcurrent().isSet()) {
             spec = spec.with("max_concurrent", Values.number(1));
         }
-        return service.mode().isJob() && service.restartCondition().isEmpty()
+        boolean setsCondition =
+                service.restart().filter(block -> block.condition().isSet()).isPresent();
+        return service.mode().isJob() && !setsCondition
                 ? spec.with(
                         "restart",
                         Entries.NONE.with(
@@ -140,7 +143,7 @@ public final class ServiceDocument {
     }
 
     private static void writeMode(ObjectNode mode, Entries spec) {
-        switch (ServiceSpec.of(spec).mode()) {
+        switch (ServiceSpec.of(spec).givenMode().get()) {
             case GLOBAL -> mode.withObjectProperty("Global");
             case GLOBAL_JOB -> mode.withObjectProperty("GlobalJob");
             case REPLICATED_JOB ->
@@ -247,10 +250,13 @@ public final class ServiceDocument {
             ServiceSpec.Port desired = ServiceSpec.Port.of(port);
             ObjectNode document = DocumentWriter.copyOfElement(
                     endpoint.path("Ports"),
-                    existing -> existing.path("TargetPort").asLong(0) == desired.target()
+                    existing -> existing.path("TargetPort").asLong(0)
+                                    == desired.target().get()
                             && existing.path("PublishedPort").asLong(0)
-                                    == desired.published().orElse(0L)
-                            && existing.path("Protocol").asString("").equals(desired.protocol()));
+                                    == desired.published().require().orElse(0L)
+                            && existing.path("Protocol")
+                                    .asString("")
+                                    .equals(desired.protocol().get()));
             documents.add(document);
             new DocumentWriter(port, document)
                     .text("protocol", "Protocol")

@@ -28,7 +28,8 @@ public final class ServiceSchema {
     static final FieldTable FIELDS = ContainerFields.TABLE.concat(TaskFields.TABLE);
 
     static final Schema NETWORK = Schema.of(
-            required("source", new Type.Reference(Kinds.NETWORK), "The network to attach: network.NAME."),
+            required("source", new Type.Reference(Kinds.NETWORK), "The network to attach: network.NAME.")
+                    .neededToPlan(),
             defaulted(
                     "aliases",
                     new Type.ListOf(TEXT, false),
@@ -52,7 +53,8 @@ public final class ServiceSchema {
 
     private static Schema fileSchema(String kind, String defaultPath) {
         return Schema.of(
-                required("source", new Type.Reference(kind), "The source of the file's content: " + kind + ".NAME."),
+                required("source", new Type.Reference(kind), "The source of the file's content: " + kind + ".NAME.")
+                        .neededToPlan(),
                 optional("target", TEXT, "The file's path in the container. Default: " + defaultPath + "."),
                 defaulted("uid", TEXT, Values.text("0"), "The user ID of the file's owner."),
                 defaulted("gid", TEXT, Values.text("0"), "The file's group ID."),

@@ -2,6 +2,8 @@ package io.skep.swarm.service.spec;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.MaybeKnown;
+import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.OpaqueValues;
@@ -22,50 +24,51 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The fields of a service that code asks about. The others only pass through {@link ServiceDocument}. A field that is
- * unknown until apply has its default. A {@code raw} component holds a field as it is, to tell whether it is unknown or
- * sensitive.
+ * The fields of a service that code asks about. The others only pass through {@link ServiceDocument}. A {@code raw} component
+ * holds a field as it is, to tell whether it is sensitive or what it depends on.
  */
 public record ServiceSpec(
-        String image,
-        ImagePolicy resolveImage,
-        boolean registryAuth,
-        ServiceMode mode,
-        long replicas,
-        Optional<Long> maxConcurrent,
+        MaybeKnown<String> image,
+        MaybeKnown<ImagePolicy> resolveImage,
+        MaybeKnown<Boolean> registryAuth,
+        @Named("mode") MaybeKnown<ServiceMode> givenMode,
+        MaybeKnown<Long> replicas,
+        MaybeKnown<Long> maxConcurrent,
         Optional<String> schedule,
         Optional<String> timeZone,
-        Map<String, String> env,
-        Map<String, String> ulimits,
-        String endpointMode,
-        @Named("networks") List<String> plainNetworks,
+        PartlyKnown<Map<String, String>> env,
+        PartlyKnown<Map<String, String>> ulimits,
+        MaybeKnown<String> endpointMode,
+        @Named("networks") PartlyKnown<List<String>> plainNetworks,
         @Named("network") List<Attachment> attachments,
         @Named("port") List<Port> ports,
         @Named("mount") List<Mount> mounts,
         @Named("secret") List<ContentFile> secrets,
         @Named("config") List<ContentFile> configs,
-        List<String> constraints,
-        List<String> platforms,
-        long maxPerNode,
+        @Named("constraints") PartlyKnown<List<String>> givenConstraints,
+        PartlyKnown<List<String>> platforms,
+        MaybeKnown<Long> maxPerNode,
         Resources resources,
         Update update,
+        Update rollback,
+        Dns dns,
         Optional<Restart> restart,
         Health health,
         Privileges privileges,
         Optional<Log> log,
-        @Named("wait") Duration progressTimeout,
-        Duration stopGracePeriod,
-        Map<String, String> labels,
+        @Named("wait") MaybeKnown<Duration> progressTimeout,
+        MaybeKnown<Duration> stopGracePeriod,
+        PartlyKnown<Map<String, String>> labels,
         @Named("image") Value rawImage,
-        @Named("replicas") Value rawReplicas,
+
         @Named("mount") Value rawMounts,
-        @Named("constraints") Value rawConstraints,
-        @Named("platforms") Value rawPlatforms) {
+        @Named("constraints") Value rawConstraints) {
 
     private static final SpecReader<ServiceSpec> READER = SpecReader.of(ServiceSpec.class, ServiceSchema.SCHEMA);
 
     /** A {@code network} block. */
-    public record Attachment(String source, List<String> aliases, Map<String, String> options) {
+    public record Attachment(
+            MaybeKnown<String> source, PartlyKnown<List<String>> aliases, PartlyKnown<Map<String, String>> options) {
         private static final SpecReader<Attachment> READER = SpecReader.of(Attachment.class, ServiceSchema.NETWORK);
 
         static Attachment of(Entries block) {
@@ -74,11 +77,13 @@ public record ServiceSpec(
     }
 
     /** A {@code port} block. {@code published} is empty if the swarm chooses the port. */
-    public record Port(long target, Optional<Long> published, String protocol, String mode) {
+    public record Port(
+            MaybeKnown<Long> target, MaybeKnown<Long> published, MaybeKnown<String> protocol, MaybeKnown<String> mode) {
         /** The order in which a spec has its ports, and in which they are sent to the engine. */
-        public static final Comparator<Port> ORDER = Comparator.comparingLong(Port::target)
-                .thenComparing(port -> port.published().orElse(0L))
-                .thenComparing(Port::protocol);
+        public static final Comparator<Port> ORDER = Comparator.<Port>comparingLong(
+                        port -> port.target().known().orElse(0L))
+                .thenComparing(port -> port.published().known().orElse(0L))
+                .thenComparing(port -> port.protocol().known().orElse(""));
 
         private static final SpecReader<Port> READER = SpecReader.of(Port.class, ServiceSchema.PORT);
 
@@ -88,21 +93,24 @@ public record ServiceSpec(
 
         /** Returns whether the port is published only where a task runs, instead of through the routing mesh. */
         public boolean isHostMode() {
-            return mode.equals("host");
+            return mode.is("host");
         }
 
         /** The engine keeps host-mode ports in a map by target and protocol, so it publishes only the last of such ports. */
         public boolean sharesHostTargetWith(Port other) {
-            return isHostMode() && other.isHostMode() && target == other.target && protocol.equals(other.protocol);
+            return isHostMode()
+                    && other.isHostMode()
+                    && target.get().equals(other.target.get())
+                    && protocol.is(other.protocol.get());
         }
     }
 
     /** A {@code mount} block. */
     public record Mount(
-            String type,
-            Optional<String> source,
-            String target,
-            boolean readOnly,
+            @Named("type") MaybeKnown<String> givenType,
+            MaybeKnown<String> source,
+            MaybeKnown<String> target,
+            MaybeKnown<Boolean> readOnly,
             VolumeOptions volume,
             @Named("source") Value rawSource) {
         private static final SpecReader<Mount> READER = SpecReader.of(Mount.class, MountFields.SCHEMA);
@@ -111,15 +119,25 @@ public record ServiceSpec(
             return READER.read(block);
         }
 
+        /** Returns the type. One that is not known yet counts as a volume, so that a plan takes care of the data that it may hold. */
+        public String type() {
+            return givenType.known().orElse("volume");
+        }
+
         public boolean isClusterVolume() {
-            return type.equals("cluster");
+            return givenType.is("cluster");
         }
     }
 
-    public record VolumeOptions(String driver, Map<String, String> options) {}
+    public record VolumeOptions(MaybeKnown<String> driver, PartlyKnown<Map<String, String>> options) {}
 
     /** A {@code secret} or {@code config} block. */
-    public record ContentFile(String source, Optional<String> target, String uid, String gid, String mode) {
+    public record ContentFile(
+            MaybeKnown<String> source,
+            MaybeKnown<String> target,
+            MaybeKnown<String> uid,
+            MaybeKnown<String> gid,
+            MaybeKnown<String> mode) {
         private static final SpecReader<ContentFile> READER =
                 SpecReader.of(ContentFile.class, ServiceSchema.SECRET_FILE);
 
@@ -130,7 +148,7 @@ public record ServiceSpec(
 
     public record Resources(Reservations reservations) {}
 
-    public record Reservations(Value cpus, long memory, Entries generic) {
+    public record Reservations(Value cpus, MaybeKnown<Long> memory, PartlyKnown<Entries> generic) {
         /** Returns the reserved CPU, in billionths of a CPU. */
         public long nanoCpus() {
             return Values.revealed(cpus) instanceof Value.Numeric count
@@ -139,25 +157,38 @@ public record ServiceSpec(
         }
     }
 
-    public record Update(long parallelism, String order) {
+    public record Update(MaybeKnown<Long> parallelism, MaybeKnown<String> order) {
         /** Returns whether a new task starts before the old one stops. */
         public boolean startsFirst() {
-            return order.equals("start-first");
+            return order.is("start-first");
         }
     }
 
-    public record Restart(Value condition) {}
+    public record Restart(MaybeKnown<String> condition, MaybeKnown<Long> maxAttempts) {}
 
-    public record Health(List<String> command) {}
+    /** The servers are a {@link Value} so that a message can leave out a sensitive one. */
+    public record Dns(Value servers) {}
+
+    public record Health(PartlyKnown<List<String>> command) {}
 
     public record Privileges(CredentialSpec credentialSpec) {}
 
-    public record CredentialSpec(Optional<String> config) {}
+    public record CredentialSpec(MaybeKnown<String> config) {}
 
-    public record Log(Optional<String> driver) {}
+    public record Log(MaybeKnown<String> driver) {}
 
     public static ServiceSpec of(Entries spec) {
         return READER.read(spec);
+    }
+
+    /** Returns the mode. One that is not known yet counts as replicated, so that a plan expects tasks that last and can move. */
+    public ServiceMode mode() {
+        return givenMode.known().orElse(ServiceMode.REPLICATED);
+    }
+
+    /** Returns the constraints that are known. Others can only narrow the nodes further. */
+    public List<String> constraints() {
+        return givenConstraints.known();
     }
 
     /** Returns the ports of which no part is sensitive or unknown until apply, in the order in which the engine gets them. */
@@ -171,7 +202,7 @@ public record ServiceSpec(
 
     /** Returns whether the service comes from a Compose file, which cannot set skep's own fields. */
     public boolean isInStack() {
-        return labels.containsKey(StackNames.NAMESPACE_LABEL);
+        return labels.known().containsKey(StackNames.NAMESPACE_LABEL);
     }
 
     /** Returns the image, unless it is sensitive or unknown until apply. */
@@ -181,26 +212,22 @@ public record ServiceSpec(
 
     /** Returns the number of replicas, or empty for a global service and for a number that is not known yet. */
     public Optional<Long> knownReplicas() {
-        return !mode.isGlobal() && Values.revealed(rawReplicas) instanceof Value.Numeric
-                ? Optional.of(replicas)
-                : Optional.empty();
+        return replicas.known().filter(_ -> !mode().isGlobal());
     }
 
     /** Returns the condition in the {@code restart} block, or empty if there is no block or it is not known yet. */
     public Optional<String> restartCondition() {
-        return restart.flatMap(block -> Values.revealed(block.condition()) instanceof Value.Text(String text)
-                ? Optional.of(text)
-                : Optional.empty());
+        return restart.flatMap(block -> block.condition().known());
     }
 
-    /** Returns whether the service is meant to keep any task running. */
+    /** Returns whether the service is, or may be, meant to keep any task running. */
     public boolean hasLastingTasks() {
-        return !mode.isJob() && (mode.isGlobal() || replicas > 0);
+        return !mode().isJob() && (mode().isGlobal() || !replicas.is(0L));
     }
 
-    /** Returns whether the service's name resolves to a virtual IP, and not to its tasks. */
+    /** Returns whether the service's name may resolve to a virtual IP, and not to its tasks. */
     public boolean hasVirtualIp() {
-        return endpointMode.equals("vip");
+        return endpointMode.mayBe("vip");
     }
 
     /** Returns the ports that are published through the routing mesh. */
@@ -213,7 +240,9 @@ public record ServiceSpec(
 
     /** Returns the references to networks, without duplicates. */
     public List<String> networkReferences() {
-        return Stream.concat(plainNetworks.stream(), attachments.stream().map(Attachment::source))
+        return Stream.concat(
+                        plainNetworks.known().stream(),
+                        attachments.stream().flatMap(block -> block.source().known().stream()))
                 .distinct()
                 .toList();
     }
@@ -221,14 +250,13 @@ public record ServiceSpec(
     /** Returns the networks that the service refers to. */
     public List<Address> networks() {
         return networkReferences().stream()
-                .filter(reference -> !reference.isEmpty()) // It is unknown until apply.
                 .map(reference -> Address.parseReference(Kinds.NETWORK, reference))
                 .toList();
     }
 
     Optional<Attachment> attachment(String reference) {
         return attachments.stream()
-                .filter(block -> block.source().equals(reference))
+                .filter(block -> block.source().is(reference))
                 .findFirst();
     }
 
@@ -239,12 +267,9 @@ public record ServiceSpec(
     /** Returns the references to secrets or configs, in order. The credential spec's config comes last. */
     public List<String> contentReferences(ContentKind kind) {
         List<String> references = new ArrayList<>();
-        files(kind).stream()
-                .map(ContentFile::source)
-                .filter(source -> !source.isEmpty())
-                .forEach(references::add);
+        files(kind).stream().flatMap(file -> file.source().known().stream()).forEach(references::add);
         if (kind == ContentKind.CONFIG) {
-            privileges.credentialSpec().config().ifPresent(references::add);
+            privileges.credentialSpec().config().known().ifPresent(references::add);
         }
         return references;
     }

@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value;
 import java.util.List;
@@ -10,7 +11,7 @@ public record StackSpec(
         Value compose,
         Value environment,
         List<String> profiles,
-        boolean strict,
+        MaybeKnown<Boolean> strict,
         boolean build,
         Value buildHost,
         Value buildPreload,

@@ -63,7 +63,7 @@ record VolumeRow(
     /** A service's mount of a volume, and the hosts on which its tasks run. */
     private record VolumeUse(String service, ServiceSpec.Mount mount, Set<Address> hosts) {
         String source() {
-            return mount.source().orElse("");
+            return mount.source().known().orElse("");
         }
 
         boolean isOfType(String type) {
@@ -87,10 +87,11 @@ record VolumeRow(
 
         /** Returns the volumes that its running tasks have, which the last listing may not know yet. */
         Stream<ListedVolume> implied() {
-            String driver =
-                    mount.volume().driver().isEmpty() ? "local" : mount.volume().driver();
+            String driver = mount.volume().driver().known().orElse("").isEmpty()
+                    ? "local"
+                    : mount.volume().driver().known().orElse("");
             boolean external =
-                    !driver.equals("local") || !mount.volume().options().isEmpty();
+                    !driver.equals("local") || !mount.volume().options().known().isEmpty();
             return hosts.stream()
                     .filter(_ -> isOfType("volume") && !source().isEmpty() && !source().contains("{{"))
                     .map(host -> new ListedVolume(source(), driver, Optional.of(host), "", external));

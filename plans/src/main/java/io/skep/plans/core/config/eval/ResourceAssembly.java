@@ -5,7 +5,7 @@ import io.skep.plans.core.config.DeclaredBlock;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.EvaluationStatus.Awaits;
-import io.skep.plans.core.config.SensitiveAttributes;
+import io.skep.plans.core.config.NeededFields;
 import io.skep.plans.core.config.eval.DirectivesReader.DirectiveCollector;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Unresolved;
@@ -218,7 +218,7 @@ final class ResourceAssembly {
                                         .isPresent()));
     }
 
-    /** Returns what {@link EvaluatedBlock#requireKnown} and {@link EvaluatedBlock#preferKnown} report. The block's other errors may only follow from those. */
+    /** Returns what {@link NeededFields} reports. The block's other errors may only follow from those. */
     private static List<Diagnostic> awaiting(Diagnostics diagnostics) {
         return diagnostics.list().stream()
                 .filter(diagnostic -> Awaits.in(diagnostic).findAny().isPresent())
@@ -294,10 +294,10 @@ final class ResourceAssembly {
                 range,
                 new Diagnostics(),
                 files);
-        List<Resource> produced = SensitiveAttributes.resources(block.type(), evaluated);
+        List<Resource> produced = NeededFields.resources(block.type(), evaluated);
         if (!block.type().isFromProvider() && refusesUnknown(instance, evaluated.diagnostics())) {
             evaluated = evaluated.withBody(planned(block.type(), evaluated)).withDiagnostics(new Diagnostics());
-            produced = SensitiveAttributes.resources(block.type(), evaluated);
+            produced = NeededFields.resources(block.type(), evaluated);
             awaitIfUnknown(evaluated);
         }
         Diagnostics diagnostics = evaluated.diagnostics();

@@ -31,7 +31,7 @@ public final class BundledEngine {
     /** Returns the file to install for the name of a bundle's engine. */
     static InstallerFile enginePart(EngineSpec.BundleBlock bundle, String name) {
         return new InstallerFile(
-                LocalFile.partReference(bundle.file().orElse(""), name),
+                LocalFile.partReference(bundle.file().known().orElse(""), name),
                 false,
                 bundle.sha256().orElse(""));
     }
@@ -50,7 +50,7 @@ public final class BundledEngine {
      */
     public static Entries expand(Path directory, Entries spec, Optional<Entries> stored) {
         EngineSpec engine = EngineSpec.of(spec);
-        Optional<String> file = engine.bundled().file();
+        Optional<String> file = engine.bundled().file().known();
         if (file.isEmpty() || isExpanded(engine)) {
             return spec;
         }
@@ -59,7 +59,7 @@ public final class BundledEngine {
         } catch (IOException e) {
             // BundleCheck reports the problem if the bundle is actually needed.
             return stored.map(EngineSpec::of)
-                    .filter(prior -> prior.bundled().file().equals(file)
+                    .filter(prior -> prior.bundled().file().known().equals(file)
                             && prior.comesFrom(EngineSource.BUNDLE) == engine.comesFrom(EngineSource.BUNDLE))
                     .map(prior -> withPreloadedImages(spec.with(BUNDLE_KEY, prior.bundle()), bundledImages(prior)))
                     .orElse(spec);
@@ -95,8 +95,8 @@ public final class BundledEngine {
     }
 
     private static List<String> bundledImages(EngineSpec spec) {
-        String file = spec.bundled().file().orElse("");
-        return spec.preload().stream()
+        String file = spec.bundled().file().known().orElse("");
+        return spec.preload().known().stream()
                 .filter(reference -> reference.startsWith(LocalFile.partReference(file, "")))
                 .toList();
     }

@@ -43,7 +43,8 @@ public final class EngineSources {
             case BUNDLE -> bundleInstaller(spec.bundled());
             case SCRIPT ->
                 installerFile(spec.script())
-                        .map(script -> new InstallScript(script, spec.version().orElse("")));
+                        .map(script ->
+                                new InstallScript(script, spec.version().known().orElse("")));
             case NONE -> Optional.empty();
         };
         return installer.filter(candidate -> candidate.supports(facts)).map(EngineInstaller.class::cast);
@@ -76,7 +77,7 @@ public final class EngineSources {
                         + host;
             case NONE ->
                 "source = \"none\" prevents skep from installing Docker Engine"
-                        + spec.version().map(version -> " " + version).orElse("");
+                        + spec.version().known().map(version -> " " + version).orElse("");
         };
     }
 
@@ -128,7 +129,11 @@ public final class EngineSources {
      */
     private static Optional<InstallerFile> installerFile(EngineSpec.SourceFile block) {
         return block.url()
-                .or(block::file)
-                .map(location -> new InstallerFile(location, block.url().isPresent(), block.sha256()));
+                .known()
+                .or(block.file()::known)
+                .map(location -> new InstallerFile(
+                        location,
+                        block.url().known().isPresent(),
+                        block.sha256().known().orElse("")));
     }
 }
