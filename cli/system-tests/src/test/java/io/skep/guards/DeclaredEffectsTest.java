@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step reaches a call that restarts, stops, leaves or deletes only if it declares an effect that permits the call. */
 class DeclaredEffectsTest {
@@ -45,6 +46,7 @@ class DeclaredEffectsTest {
             "mutating\\(\\s*\"(reboot|poweroff|halt|shutdown)\"",
             "(?m:^\\s*|; |&& |\\|\\| )(reboot|poweroff|shutdown -\\w)(?m:$|[ ']+[<>;|&n])",
             "ApiPath\\.to\\([^;]*?[\"/](leave|stop|kill|restart|pause|prune)\"",
+            "\\.post\\([^;]*?[\"/]update\"",
             "\"ForceNewCluster\", true",
             "\\(\\s*context,\\s*\"(stop|erase|retire)\""));
 
@@ -121,6 +123,20 @@ class DeclaredEffectsTest {
         assertThat(unmarked)
                 .as("members without @RequiresEffect or @WithoutEffect")
                 .isEmpty();
+    }
+
+    /** A script cannot carry a mark, so it leaves restarts to a step. */
+    @ParameterizedTest
+    @ValueSource(strings = {"plans", "drivers", "provision", "swarm"})
+    void no_script_restarts_or_stops_an_engine_or_a_machine(String module) throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("skep.home"), module, "src/main/resources"))) {
+            for (Path script :
+                    files.filter(file -> file.toString().endsWith(".sh")).toList()) {
+                assertThat(unmarkedText(Files.readString(script)))
+                        .as("%s", script.getFileName())
+                        .isEmpty();
+            }
+        }
     }
 
     @Test

@@ -50,6 +50,10 @@ record RandomLab(long seed) implements TopologyShape.Platform {
         return network() + (10 + TopologyShape.NAMES.indexOf(host));
     }
 
+    String subnet() {
+        return network() + "0/24";
+    }
+
     private String network() {
         return "10.239." + Math.floorMod(seed, 256) + ".";
     }
@@ -91,9 +95,9 @@ record RandomLab(long seed) implements TopologyShape.Platform {
                 with_engine  = true
                 disk         = "%s"
                 memory       = "%dm"
-                subnet       = "%s0/24"
+                subnet       = "%s"
                 address      = "%s"
-              }""".formatted(DISK, 8192 + Math.floorMod(image.hashCode(), 1024), network(), address(host));
+              }""".formatted(DISK, 8192 + Math.floorMod(image.hashCode(), 1024), subnet(), address(host));
     }
 
     @Override
