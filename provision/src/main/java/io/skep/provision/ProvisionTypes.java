@@ -12,8 +12,9 @@ import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.rules.CloudMtuWarning;
 import io.skep.provision.engine.rules.DataRootWarning;
-import io.skep.provision.engine.rules.EngineRestartWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
+import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
+import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortWarning;
 import io.skep.provision.firewall.FirewallBlock;
@@ -34,7 +35,6 @@ import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.EnginesBeforeClients;
 import io.skep.provision.tls.SigningKeyRule;
 import io.skep.provision.tls.TlsBlock;
-import io.skep.provision.tls.TlsRestartWarning;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -79,8 +79,8 @@ public final class ProvisionTypes {
         return List.of(
                 new EnginesBeforeClients(),
                 new SigningKeyRule(),
-                new TlsRestartWarning(),
-                new EngineRestartWarnings(),
+                new RestartCauses(),
+                new OverwrittenSettingsWarning(),
                 new BundledImagesRule(),
                 new ManagerProxyWarning(),
                 new DataRootWarning(),

@@ -27,5 +27,11 @@ public enum LossKind {
     PROVIDER_RESOURCE,
     /** What others wrote to the file or memory file system of a host setting. */
     @JsonProperty("content")
-    CONTENT
+    CONTENT,
+    /** Containers that are no tasks, and that cannot be started again. */
+    @JsonProperty("containers")
+    CONTAINERS,
+    /** Local volumes that skep does not own, on a machine that is deleted or an engine that is uninstalled. */
+    @JsonProperty("unmanaged_volumes")
+    UNMANAGED_VOLUMES
 }

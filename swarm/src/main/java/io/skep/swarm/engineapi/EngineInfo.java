@@ -26,6 +26,11 @@ public record EngineInfo(ObjectNode json) {
         return text("/ClusterStore");
     }
 
+    /** Returns whether containers keep running while the engine restarts. */
+    public boolean hasLiveRestore() {
+        return json.path("LiveRestoreEnabled").asBoolean(false);
+    }
+
     public String nodeState() {
         return json.at("/Swarm/LocalNodeState").asString("inactive");
     }

@@ -172,6 +172,7 @@ public final class FakeContainers {
     private static ObjectNode toSummary(ObjectNode container) {
         ObjectNode summary = EngineJson.object().put("Id", id(container));
         summary.putArray("Names").add(container.path("Name"));
+        summary.put("State", container.at("/State/Running").asBoolean(false) ? "running" : "exited");
         summary.set("Image", container.path("Config").path("Image"));
         summary.set("Labels", container.path("Config").path("Labels"));
         return summary;

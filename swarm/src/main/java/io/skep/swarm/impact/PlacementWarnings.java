@@ -1,8 +1,10 @@
 package io.skep.swarm.impact;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanCheck;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
@@ -35,6 +37,12 @@ public final class PlacementWarnings implements PlanCheck {
         return manager.isEmpty()
                 ? Optional.empty()
                 : Optional.of(SwarmSurvey.readForPlan(manager.get().engine()));
+    }
+
+    @Override
+    public Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
+            throws InterruptedException {
+        return HostImpact.toStored(new HostSurvey(context, changes, effects).read(scope.parallelism()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
         volumes = List.copyOf(volumes);
     }
 
-    static List<PermanentLoss> of(PlanEffects effects, SwarmImpact swarm) {
+    static List<PermanentLoss> of(PlanEffects effects, SwarmImpact swarm, List<HostImpact> hosts) {
         List<PermanentLoss> losses = new ArrayList<>();
         for (Address host : effects.subjects(Effect.DeletesMachine.class)) {
             losses.add(new PermanentLoss(host, LossKind.HOST, List.of()));
@@ -38,6 +39,14 @@ public record PermanentLoss(Address address, LossKind kind, List<String> volumes
             }
             if (!service.erased().isEmpty()) {
                 losses.add(new PermanentLoss(service.service(), LossKind.ANONYMOUS_VOLUMES, service.erased()));
+            }
+        }
+        for (HostImpact host : hosts) {
+            if (!host.containerNames(HostImpact.ContainerFate::isLoss).isEmpty()) {
+                losses.add(new PermanentLoss(host.host(), LossKind.CONTAINERS, List.of()));
+            }
+            if (!host.volumes().isEmpty()) {
+                losses.add(new PermanentLoss(host.host(), LossKind.UNMANAGED_VOLUMES, host.volumes()));
             }
         }
         losses.sort(Comparator.comparing(PermanentLoss::kind).thenComparing(PermanentLoss::address));

@@ -8,10 +8,13 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
+import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.swarm.data.VolumeImpact;
+import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,12 +23,16 @@ import java.util.Optional;
  *
  * @param drains the drained nodes in batches; the nodes of one batch may be out of service together
  * @param undrainedRestarts the hosts whose engine stops although no step drains it
+ * @param restartCauses why an engine restarts, by its host's address, if a change of the engine is the cause
+ * @param hosts the hosts on which the plan reaches things that are not its resources, or may do so
  * @param quorum empty if the plan creates or dissolves the swarm, or leaves out some of its managers
  * @param providerUpdates the resources that a provider changes in place, with effects that skep cannot know
  */
 public record PlanImpact(
         List<List<Drain>> drains,
         List<Address> undrainedRestarts,
+        Map<String, String> restartCauses,
+        List<HostImpact> hosts,
         SwarmImpact swarm,
         Optional<QuorumMargin> quorum,
         List<PermanentLoss> losses,
@@ -38,7 +45,7 @@ public record PlanImpact(
     public PlanImpact {
         drains = drains.stream().map(List::copyOf).toList();
         undrainedRestarts = List.copyOf(undrainedRestarts);
-
+        hosts = List.copyOf(hosts);
         losses = List.copyOf(losses);
     }
 
@@ -50,12 +57,15 @@ public record PlanImpact(
         List<Address> undrained = effects.subjects(Effect.EngineDown.class).stream()
                 .filter(host -> swarm.onlyNode() || !isDrainedMeanwhile(host, index))
                 .toList();
+        List<HostImpact> hosts = HostImpact.fromStored(plan.metadata().forecasts(), effects);
         return new PlanImpact(
                 DrainOrder.of(index, swarm.onlyNode()),
                 undrained,
+                RestartCauses.fromStored(plan.metadata().forecasts()),
+                hosts,
                 swarm,
                 QuorumMargin.of(index),
-                PermanentLoss.of(effects, swarm),
+                PermanentLoss.of(effects, swarm, hosts),
                 VolumeImpact.fromStored(plan.metadata().forecasts()),
                 List.copyOf(effects.subjects(Effect.UpdatesProviderObject.class)));
     }
@@ -77,7 +87,6 @@ public record PlanImpact(
 
     /** Returns the services that may be parted from data that stays on a node, except those whose data may be lost. */
     public List<ServiceImpact> leavingData() {
-
         return swarm.services().stream()
                 .filter(service -> !service.stranded().isEmpty())
                 .filter(service -> losses.stream()
@@ -98,6 +107,7 @@ public record PlanImpact(
     public boolean isEmpty() {
         return drains.isEmpty()
                 && undrainedRestarts.isEmpty()
+                && hosts.isEmpty()
                 && services().isEmpty()
                 && leavingData().isEmpty()
                 && swarm.complete()

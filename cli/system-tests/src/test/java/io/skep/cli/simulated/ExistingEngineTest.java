@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ExistingEngineTest extends FleetFixture {
 
-    private static final String RESTART = "Docker Engine will restart";
+    private static final String RESTART = "Engines restarted without a drain";
     private static final String OVERWRITE = "Existing engine settings will be overwritten";
     private static final String EXISTING_DAEMON_JSON = """
             {"insecure-registries": ["old.example:5000"], "labels": ["rack=r1"], "mtu": 1400,
@@ -86,7 +86,7 @@ class ExistingEngineTest extends FleetFixture {
 
         RunResult plan = skep.run("plan");
 
-        assertThat(plan.out() + plan.err()).contains(RESTART, "on a will restart because of log_driver");
+        assertThat(plan.out() + plan.err()).contains(RESTART, "host.a: because of log_driver");
     }
 
     private void createHostWithExistingConfig(String engine) throws IOException {

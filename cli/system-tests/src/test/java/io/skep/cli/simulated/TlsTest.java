@@ -62,7 +62,7 @@ class TlsTest extends FleetFixture {
         assertThat(planned.out())
                 .contains("rotation", "\"issued by the previous CA\" -> \"valid\"")
                 .contains("9 to change")
-                .contains("Engines will restart to load their certificates", "The containers on m-0, m-1, m-2");
+                .containsSubsequence("Nodes drained, in this order", "(engine restart)");
         RunResult rotated = expect(0, "apply", "-auto-approve");
         assertThat(rotated.out())
                 .containsSubsequence("Configure Docker Engine on m", "Issue a client certificate for alice");

@@ -42,10 +42,8 @@ class UnknownFieldsTest extends CommandFixture {
     private static final Set<String> VERSIONED = Set.of(Kinds.SECRET, Kinds.CONFIG, "image");
 
     /** The warnings that say only what may happen. */
-    private static final Set<String> CAUTIONS = Set.of(
-            "A mount's source is known only after apply",
-            "Engines will restart to load their certificates",
-            "The only manager's engine may restart");
+    private static final Set<String> CAUTIONS =
+            Set.of("A mount's source is known only after apply", "The only manager's engine may restart");
 
     private final List<String> faults = new ArrayList<>();
     private List<String> lines;

@@ -1,6 +1,7 @@
 package io.skep.plans.core.model;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -57,6 +58,15 @@ public interface OrderRule {
      * uses. The entries are stored and shown, so they must not contain secrets.
      */
     default Entries forecast(PlanContext context) {
+        return Entries.NONE;
+    }
+
+    /**
+     * Reads what the effects of a finished plan reach, such as the containers on a host whose engine restarts, and returns further
+     * {@linkplain #forecast forecasts}. They decide no step, so the plan is not made again.
+     */
+    default Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
+            throws InterruptedException {
         return Entries.NONE;
     }
 }

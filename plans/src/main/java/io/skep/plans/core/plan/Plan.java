@@ -9,6 +9,7 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -105,6 +106,25 @@ public record Plan(
                 variables,
                 warnings.stream().map(warning -> warning.mapTexts(mapper)).toList(),
                 metadata);
+    }
+
+    /** Returns a copy with further forecasts. */
+    Plan withForecasts(Entries further) {
+        return new Plan(
+                topology,
+                digest,
+                lineage,
+                serial,
+                desired,
+                drift,
+                changes,
+                steps,
+                fingerprints,
+                outputs,
+                sources,
+                variables,
+                warnings,
+                metadata.withForecasts(further));
     }
 
     /** Returns whether the plan has nothing to do. */

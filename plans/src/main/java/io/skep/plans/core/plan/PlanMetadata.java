@@ -73,6 +73,18 @@ public record PlanMetadata(
         }
     }
 
+    PlanMetadata withForecasts(Entries further) {
+        return new PlanMetadata(
+                mode,
+                refreshSkipped,
+                stateUpdates,
+                imports,
+                conditions,
+                checks,
+                forecasts.overlaidWith(further),
+                selection);
+    }
+
     /** Returns the conditions of a resource. */
     public Conditions conditions(Address address) {
         return conditions.getOrDefault(address, Conditions.NONE);

@@ -18,6 +18,7 @@ import io.skep.plans.core.refresh.RepeatedReads;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.failure.DiagnosticKind;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
@@ -75,7 +76,8 @@ public final class PlanOperation {
             if (stored.isEmpty()) {
                 storeLineage(state, draft);
             }
-            return replanWithSurveyedChanges(draft, round, state, options);
+            PlanResult result = replanWithSurveyedChanges(draft, round, state, options);
+            return options.refresh() ? withSurveyedEffects(result, state, round.refresh()) : result;
         } catch (UnknownFieldException failure) {
             throw located(failure, topology);
         }
@@ -144,7 +146,37 @@ public final class PlanOperation {
 
     private List<Record> surveyChanges(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
         ReadContext view = new Refresher(context).readContext(state, refresh);
-        OrderRule.SurveyScope scope = new OrderRule.SurveyScope(
+        OrderRule.SurveyScope scope = scopeOf(plan);
+        List<Record> surveys = new ArrayList<>();
+        for (OrderRule rule : context.rules()) {
+            rule.surveyChanges(view, scope, plan.changes()).ifPresent(surveys::add);
+        }
+        return surveys;
+    }
+
+    private PlanResult withSurveyedEffects(PlanResult result, State state, RefreshSnapshot refresh)
+            throws InterruptedException {
+        if (result.plan().isEmpty() || result.plan().get().steps().isEmpty()) {
+            return result;
+        }
+        Plan plan = result.plan().get();
+        ReadContext view = new Refresher(context).readContext(state, refresh);
+        PlanEffects effects = plan.effects();
+        Entries found = Entries.NONE;
+        for (OrderRule rule : context.rules()) {
+            found = found.overlaidWith(rule.surveyEffects(view, scopeOf(plan), plan.changes(), effects));
+        }
+        return new PlanResult(
+                Optional.of(plan.withForecasts(found)),
+                result.diagnostics(),
+                result.failedConditions(),
+                result.priorOutputs(),
+                result.topology(),
+                result.values());
+    }
+
+    private OrderRule.SurveyScope scopeOf(Plan plan) {
+        return new OrderRule.SurveyScope(
                 kind -> {
                     TreeMap<Address, Entries> specs = new TreeMap<>();
                     plan.desired()
@@ -153,11 +185,6 @@ public final class PlanOperation {
                     return specs;
                 },
                 context.parallelism());
-        List<Record> surveys = new ArrayList<>();
-        for (OrderRule rule : context.rules()) {
-            rule.surveyChanges(view, scope, plan.changes()).ifPresent(surveys::add);
-        }
-        return surveys;
     }
 
     /**

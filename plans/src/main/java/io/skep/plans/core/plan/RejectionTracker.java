@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
@@ -60,6 +61,12 @@ public final class RejectionTracker {
         public Optional<Record> surveyChanges(ReadContext context, SurveyScope scope, List<Change> changes)
                 throws InterruptedException {
             return rule.surveyChanges(context, scope, changes);
+        }
+
+        @Override
+        public Entries surveyEffects(ReadContext context, SurveyScope scope, List<Change> changes, PlanEffects effects)
+                throws InterruptedException {
+            return rule.surveyEffects(context, scope, changes, effects);
         }
 
         @Override

@@ -8,6 +8,8 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.data.VolumeImpact;
+import io.skep.swarm.impact.HostContents;
+import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.ServiceImpact;
 import java.util.Locale;
 
@@ -25,6 +27,8 @@ public final class ImpactJson {
                         impact.drains(),
                         batch -> batch.stream().map(ImpactJson::drain).toList())
                 .with("undrained_restarts", impact.undrainedRestarts())
+                .with("restart_causes", causes(impact))
+                .withEach("hosts", impact.hosts(), ImpactJson::host)
                 .withEach("services", impact.services(), ImpactJson::service)
                 .with("services_complete", impact.swarm().complete())
                 .with("unplaceable", impact.unplaceable())
@@ -36,6 +40,33 @@ public final class ImpactJson {
                         !impact.providerUpdates().isEmpty(),
                         "provider_updates",
                         impact.providerUpdates().stream().map(Address::toString).toList());
+    }
+
+    private static JsonWriter.Fields causes(PlanImpact impact) {
+        JsonWriter.Fields causes = JsonWriter.object();
+        impact.restartCauses().forEach(causes::with);
+        return causes;
+    }
+
+    private static JsonWriter.Fields host(HostImpact host) {
+        return JsonWriter.object()
+                .with("address", host.host().toString())
+                .with("read", host.read())
+                .withEach(
+                        "containers",
+                        host.containers(),
+                        container -> JsonWriter.object()
+                                .with("name", container.name())
+                                .with("effect", container.fate().key()))
+                .with("volumes", host.volumes())
+                .with("other_swarm", host.otherSwarm().map(ImpactJson::otherSwarm));
+    }
+
+    private static JsonWriter.Fields otherSwarm(HostContents.OtherSwarm swarm) {
+        return JsonWriter.object()
+                .with("owner", swarm.owner())
+                .with("manager", swarm.manager())
+                .with("services", swarm.services());
     }
 
     private static JsonWriter.Fields volume(VolumeImpact volume) {

@@ -47,7 +47,7 @@ public final class ImpactView {
      */
     public record Item(String position, String subject, String note) {
 
-        private Item(String subject, String note) {
+        Item(String subject, String note) {
             this("", ControlCharacters.escapeName(subject), note);
         }
     }
@@ -88,9 +88,16 @@ public final class ImpactView {
             }
         }
         List<Address> overlapping = overlapping(plan, impact);
+        HostImpactView hosts = new HostImpactView(impact.hosts(), detail);
         List<Topic> topics = new ArrayList<>(List.of(
                 new Topic("Nodes drained, in this order", false, drains(impact.drains(), detail == PlanDetail.FULL)),
-                new Topic("Engines restarted without a drain", true, addresses(impact.undrainedRestarts(), "")),
+                new Topic("Engines restarted without a drain", true, restarts(impact)),
+                new Topic("Containers that are no tasks, and are interrupted", true, hosts.containers(false)),
+                new Topic("Nodes that this topology does not manage, and interrupts", true, hosts.otherSwarms()),
+                new Topic(
+                        "Hosts that were not read",
+                        true,
+                        addresses(hosts.unread(), "any containers and volumes there may be affected too")),
                 new Topic("Volumes that move", false, volumes(impact.volumes(), false)),
                 new Topic(
                         "Volumes restored from a backup, without what was written since",
@@ -114,14 +121,28 @@ public final class ImpactView {
         }
         impact.quorum().map(ImpactView::quorum).ifPresent(topics::add);
         if (!impact.losses().isEmpty()) {
-            topics.add(new Topic("Lost for good", true, losses(impact.losses())));
+            topics.add(new Topic("Lost for good", true, losses(impact.losses(), hosts)));
         } else if (impact.leavingData().isEmpty()
                 && overlapping.isEmpty()
+                && impact.hosts().isEmpty()
                 && impact.providerUpdates().isEmpty()
                 && volumes(impact.volumes(), true).isEmpty()) {
             topics.add(new Topic("Nothing is lost for good", false, List.of()));
         }
         return topics;
+    }
+
+    /** Returns the hosts by cause. A cause can quote the name of an option, so it is part of the subject. */
+    private static List<Item> restarts(PlanImpact impact) {
+        Map<String, List<Address>> byCause = new LinkedHashMap<>();
+        for (Address host : impact.undrainedRestarts()) {
+            String cause = impact.restartCauses().getOrDefault(host.toString(), "");
+            byCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(host);
+        }
+        List<Item> items = new ArrayList<>();
+        byCause.forEach((cause, hosts) -> AddressList.lines(hosts)
+                .forEach(line -> items.add(new Item(line + (cause.isEmpty() ? "" : ": because of " + cause), ""))));
+        return items;
     }
 
     private static List<Address> overlapping(Plan plan, PlanImpact impact) {
@@ -263,32 +284,42 @@ public final class ImpactView {
         return new Topic(heading, lowest.margin() < 0, items);
     }
 
-    private static List<Item> losses(List<PermanentLoss> losses) {
+    private static List<Item> losses(List<PermanentLoss> losses, HostImpactView hosts) {
         List<Item> items = new ArrayList<>();
         for (LossKind kind : LossKind.values()) {
             List<PermanentLoss> ofKind =
                     losses.stream().filter(loss -> loss.kind() == kind).toList();
-            String note = switch (kind) {
-                case HOST ->
-                    ofKind.size() == 1 ? "the machine and its disks" : ofKind.size() + " machines and their disks";
-                case LOCAL_VOLUMES -> "any data in these local volumes on those machines";
-                case ANONYMOUS_VOLUMES -> "Swarm removes it with the task's container";
-                case VOLUME -> "the data";
-                case CONTENT -> "any content that skep did not write";
-                case SECRET -> "the value, unless you have a copy";
-                case SWARM -> "its Raft data, certificate authority and join tokens";
-                case PROVIDER_RESOURCE ->
-                    "skep cannot know what " + (ofKind.size() == 1 ? "it holds or serves" : "they hold or serve");
-            };
-            if (kind == LossKind.LOCAL_VOLUMES || kind == LossKind.ANONYMOUS_VOLUMES) {
-                ofKind.forEach(loss ->
-                        items.add(new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note)));
-            } else {
-                items.addAll(
-                        addresses(ofKind.stream().map(PermanentLoss::address).toList(), note));
-            }
+            List<Address> lost = ofKind.stream().map(PermanentLoss::address).toList();
+            items.addAll(
+                    switch (kind) {
+                        case HOST ->
+                            addresses(
+                                    lost,
+                                    lost.size() == 1
+                                            ? "the machine and its disks"
+                                            : lost.size() + " machines and their disks");
+                        case LOCAL_VOLUMES -> lostVolumes(ofKind, "any data in these local volumes on those machines");
+                        case ANONYMOUS_VOLUMES -> lostVolumes(ofKind, "Swarm removes it with the task's container");
+                        case VOLUME -> addresses(lost, "the data");
+                        case CONTENT -> addresses(lost, "any content that skep did not write");
+                        case SECRET -> addresses(lost, "the value, unless you have a copy");
+                        case SWARM -> addresses(lost, "its Raft data, certificate authority and join tokens");
+                        case PROVIDER_RESOURCE ->
+                            addresses(
+                                    lost,
+                                    "skep cannot know what "
+                                            + (lost.size() == 1 ? "it holds or serves" : "they hold or serve"));
+                        case CONTAINERS -> hosts.containers(true);
+                        case UNMANAGED_VOLUMES -> hosts.volumes();
+                    });
         }
         return items;
+    }
+
+    private static List<Item> lostVolumes(List<PermanentLoss> losses, String note) {
+        return losses.stream()
+                .map(loss -> new Item(loss.address() + ": " + String.join(", ", loss.volumes()), note))
+                .toList();
     }
 
     /** Returns an item for each line of the list, with the note on the last. */

@@ -1,0 +1,84 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.view.plan.ImpactView.Item;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.swarm.impact.HostContents.OtherSwarm;
+import io.skep.swarm.impact.HostImpact;
+import io.skep.swarm.impact.HostImpact.ContainerFate;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Puts into words what a plan does to the things on its hosts that are not its resources. */
+final class HostImpactView {
+
+    private static final int MAX_NAMES = 20;
+
+    private final List<HostImpact> hosts;
+    private final int maxNames;
+
+    HostImpactView(List<HostImpact> hosts, PlanDetail detail) {
+        this.hosts = hosts;
+        this.maxNames = detail == PlanDetail.FULL ? Integer.MAX_VALUE : MAX_NAMES;
+    }
+
+    /** Returns the containers that are lost, or those that are only interrupted. */
+    List<Item> containers(boolean lost) {
+        List<Item> items = new ArrayList<>();
+        for (HostImpact host : hosts) {
+            for (ContainerFate fate : ContainerFate.values()) {
+                List<String> names = host.containerNames(fate::equals);
+                if (fate.isLoss() == lost && !names.isEmpty()) {
+                    items.add(
+                            item(host, lost ? Wording.plural(names.size(), "container") + " " : "", names, note(fate)));
+                }
+            }
+        }
+        return items;
+    }
+
+    private static String note(ContainerFate fate) {
+        return switch (fate) {
+            case RESTART -> "stopped with the engine; skep starts them again";
+            case STOP -> "stopped with the machine";
+            case DISCONNECT -> "cut off from overlay networks when the host leaves the swarm";
+            case AUTO_REMOVE -> "run with --rm, so removed when the engine stops";
+            case REMOVE -> "gone with the engine; not managed by skep";
+        };
+    }
+
+    List<Item> volumes() {
+        return hosts.stream()
+                .filter(host -> !host.volumes().isEmpty())
+                .map(host -> item(
+                        host,
+                        Wording.plural(host.volumes().size(), "volume") + " ",
+                        host.volumes(),
+                        "gone with the engine; not managed by skep"))
+                .toList();
+    }
+
+    List<Item> otherSwarms() {
+        return hosts.stream()
+                .flatMap(host -> host.otherSwarm().stream()
+                        .map(swarm -> new Item(
+                                host.host() + ": " + describe(swarm),
+                                swarm.manager() ? "a manager, so that swarm may lose its quorum" : "")))
+                .toList();
+    }
+
+    private String describe(OtherSwarm swarm) {
+        return (swarm.services().isEmpty() ? "no tasks" : "tasks of " + Wording.list(swarm.services(), maxNames))
+                + swarm.owner()
+                        .map(owner -> ", in the swarm of topology \"" + owner + "\"")
+                        .orElse("");
+    }
+
+    List<Address> unread() {
+        return hosts.stream().filter(host -> !host.read()).map(HostImpact::host).toList();
+    }
+
+    private Item item(HostImpact host, String noun, List<String> names, String note) {
+        return new Item(host.host() + ": " + noun + Wording.list(names, maxNames), note);
+    }
+}

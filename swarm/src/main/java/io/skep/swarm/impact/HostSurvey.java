@@ -1,0 +1,77 @@
+package io.skep.swarm.impact;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.manager.HostEngines;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Reads the hosts that a plan interrupts, and no others, for the plan's {@link HostImpact}. */
+final class HostSurvey {
+
+    private static final String LIVE_RESTORE = "live-restore";
+
+    private final ReadContext context;
+    private final PlanEffects effects;
+    private final Map<Address, Change> changes;
+
+    HostSurvey(ReadContext context, List<Change> changes, PlanEffects effects) {
+        this.context = context;
+        this.effects = effects;
+        this.changes = changes.stream()
+                .filter(change -> change.address().is(Kinds.ENGINE))
+                .collect(Collectors.toMap(Change::address, change -> change));
+    }
+
+    List<HostImpact> read(int parallelism) throws InterruptedException {
+        return FanOut.map(List.copyOf(HostImpact.affectedHosts(effects)), parallelism, this::read);
+    }
+
+    private HostImpact read(Address host) throws InterruptedException {
+        Observed engine = context.observed(host.engine());
+        boolean losesEngine = HostImpact.losesEngine(host, effects);
+        if (engine instanceof Observed.Absent
+                || context.observed(host) instanceof Observed.Absent
+                || (context.observed(host).isStopped() && !losesEngine)) {
+            return HostImpact.untouched(host);
+        } else if (engine instanceof Observed.Unreachable) {
+            // The refresh has waited for this host already.
+            return HostImpact.unread(host);
+        }
+        try {
+            HostContents contents = HostContents.read(context, host, HostEngines.reader(context, host), losesEngine);
+            return HostImpact.of(host, contents, effects, contents.liveRestore() && !mayEndLiveRestore(host.engine()));
+        } catch (RemoteException e) {
+            context.progress("warning: the containers on " + host.label() + " were not listed: " + ErrorText.of(e));
+            return HostImpact.unread(host);
+        }
+    }
+
+    /** An engine that starts without live restore stops the containers that outlasted its predecessor. */
+    private boolean mayEndLiveRestore(Address engine) {
+        return switch (changes.getOrDefault(engine, new Change.NoOp(engine))) {
+            case Change.NoOp _, Change.Forget _ -> false;
+            case Change.Delete _, Change.Replace _ -> true;
+            case Change.Create create -> {
+                Value setting = Values.entriesOf(create.after(), "options").get(LIVE_RESTORE);
+                yield !setting.equals(Value.NOTHING) && !setting.equals(Values.bool(true));
+            }
+            case Change.Update update ->
+                update.differences().stream()
+                        .map(Difference::path)
+                        .anyMatch(path ->
+                                path.contains(LIVE_RESTORE) || path.equals("options") || path.equals("hardening"));
+        };
+    }
+}
